@@ -15,6 +15,8 @@ const LWW_REPLICAS: usize = 3;
 type Text = Rc<str>;
 /// The type of a reply and its further fields.
 type Reply = (&'static str, String);
+/// How a service prints a JSON value in an error.
+type Print = fn(&str) -> String;
 
 #[derive(Clone)]
 pub enum Service {
@@ -80,7 +82,7 @@ impl Service {
         };
         match self {
             Service::Linearizable(values) => {
-                let (reply, written) = operation.apply(values.get(&key));
+                let (reply, written) = operation.apply(values.get(&key), as_clojure);
                 values.extend(written.map(|value| (key, value)));
                 reply
             }
@@ -90,7 +92,8 @@ impl Service {
                     [(); 3].map(|()| cx.random(0, LWW_REPLICAS as u64 - 1) as usize);
                 let replicas = keys.entry(key).or_default();
                 replicas[to] = replicas[to].clone().max(replicas[from].clone());
-                let (reply, written) = operation.apply(replicas[at].as_ref().map(|it| &it.1));
+                let (reply, written) =
+                    operation.apply(replicas[at].as_ref().map(|it| &it.1), as_plain_text);
                 if let Some(value) = written {
                     *clock += 1;
                     replicas[at] = Some((*clock, value));
@@ -134,13 +137,13 @@ impl Sequential {
         let later = self.undo.iter().take((self.version - *seen) as usize);
         let undone = later.rev().find(|(changed, _)| *changed == key);
         let old = undone.map_or(self.values.get(&key), |(_, before)| before.as_ref());
-        let (reply, written) = operation.apply(old);
+        let (reply, written) = operation.apply(old, as_clojure);
         self.misled = None;
         if written.is_none_or(|new| old.is_some_and(|old| is_same(old, &new))) {
             self.misled = (old != self.values.get(&key)).then_some(caller);
             return reply;
         }
-        let (reply, written) = operation.apply(self.values.get(&key));
+        let (reply, written) = operation.apply(self.values.get(&key), as_clojure);
         if let Some(value) = written {
             self.undo.push_front((key.clone(), self.values.insert(key, value)));
             self.undo.truncate(STATES - 1);
@@ -176,7 +179,7 @@ impl Operation {
     }
 
     /// The reply, and the value to store.
-    fn apply(&self, current: Option<&Text>) -> (Reply, Option<Text>) {
+    fn apply(&self, current: Option<&Text>, print_from: Print) -> (Reply, Option<Text>) {
         let stored = |kind, value: &Text| ((kind, String::new()), Some(value.clone()));
         match (self, current) {
             (Operation::Write(value), _) => stored("write_ok", value),
@@ -186,23 +189,28 @@ impl Operation {
             (Operation::Cas { from, to, .. }, Some(it)) if is_same(from, it) => {
                 stored("cas_ok", to)
             }
-            (Operation::Cas { from, .. }, Some(value)) => (error(22, &mismatch(value, from)), None),
+            (Operation::Cas { from, .. }, Some(value)) => {
+                (error(22, &mismatch(value, from, print_from)), None)
+            }
         }
     }
 }
 
 /// Maelstrom's text for a failed `cas`. Published programs read the current value from it.
-fn mismatch(current: &str, from: &str) -> String {
-    let from = match serde_json::from_str(from) {
-        // Clojure's `str` leaves out the quotes of a string, and prints nil as nothing.
-        Ok(Value::String(text)) => text,
-        Ok(Value::Null) => String::new(),
-        _ => as_clojure(from),
-    };
-    format!("current value {} is not {from}", as_clojure(current))
+fn mismatch(current: &str, from: &str, print_from: Print) -> String {
+    format!("current value {} is not {}", as_clojure(current), print_from(from))
 }
 
-/// A JSON value as Clojure prints it.
+/// A JSON value as Clojure's `str` prints it: a string has no quotes, and nil is nothing.
+fn as_plain_text(json: &str) -> String {
+    match serde_json::from_str(json) {
+        Ok(Value::String(text)) => text,
+        Ok(Value::Null) => String::new(),
+        _ => as_clojure(json),
+    }
+}
+
+/// A JSON value as Clojure's `pr-str` prints it.
 fn as_clojure(json: &str) -> String {
     fn print(value: &Value) -> String {
         match value {
@@ -211,7 +219,8 @@ fn as_clojure(json: &str) -> String {
                 format!("[{}]", items.iter().map(print).collect::<Vec<_>>().join(" "))
             }
             Value::Object(fields) => {
-                let fields = fields.iter().map(|(key, value)| format!(":{key} {}", print(value)));
+                let fields =
+                    fields.iter().map(|(key, value)| format!("{} {}", json!(key), print(value)));
                 format!("{{{}}}", fields.collect::<Vec<_>>().join(", "))
             }
             other => other.to_string(),
@@ -231,16 +240,29 @@ fn error(code: u32, text: &str) -> Reply {
 
 #[cfg(test)]
 mod tests {
-    use super::mismatch;
+    use super::{as_clojure, as_plain_text, mismatch};
 
-    /// `PersistentKV` in Maelstrom's service.clj prints the current value with `pr-str`, and the other
-    /// with `str`.
+    /// In Maelstrom's service.clj, `PersistentKV` prints both values with `pr-str`, and `LWWKV` prints
+    /// the second with `str`. Only the keys of a message's body become keywords.
     #[test]
     fn a_failed_cas_has_the_text_of_maelstrom() {
-        assert_eq!(mismatch("3", "0"), "current value 3 is not 0");
-        assert_eq!(mismatch(r#""a""#, r#""b""#), r#"current value "a" is not b"#);
-        assert_eq!(mismatch("null", "null"), "current value nil is not ");
-        let nested = mismatch(r#"{"a":[1,null],"b":"c"}"#, "[1, 2]");
-        assert_eq!(nested, r#"current value {:a [1 nil], :b "c"} is not [1 2]"#);
+        let object = r#"{"a":[1,null],"b":"c"}"#;
+        for (current, from, usual, of_lww_kv) in [
+            ("3", "0", "3 is not 0", "3 is not 0"),
+            (r#""a""#, r#""b""#, r#""a" is not "b""#, r#""a" is not b"#),
+            (r#"{"n":1}"#, "null", r#"{"n" 1} is not nil"#, r#"{"n" 1} is not "#),
+            (
+                "null",
+                object,
+                r#"nil is not {"a" [1 nil], "b" "c"}"#,
+                r#"nil is not {"a" [1 nil], "b" "c"}"#,
+            ),
+        ] {
+            assert_eq!(mismatch(current, from, as_clojure), format!("current value {usual}"));
+            assert_eq!(
+                mismatch(current, from, as_plain_text),
+                format!("current value {of_lww_kv}")
+            );
+        }
     }
 }
