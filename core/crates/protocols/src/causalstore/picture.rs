@@ -7,6 +7,7 @@ use super::message::{Dependency, Message, Write};
 use super::shard::Shard;
 use super::topology::site_name;
 use super::{CausalStore, Node};
+use crate::common::checks::remains::stored_chip;
 use crate::common::pictures::operations;
 use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Figure, Note, Part};
@@ -104,7 +105,7 @@ fn awaited_at<'a>(view: &'a View, id: NodeId, own: &Shard) -> Option<&'a Depende
 
 fn shard_part(view: &View, id: NodeId) -> Part {
     let frame = Part::frame("Shard").of(id);
-    let Some(shard) = shard(view, id) else { return frame.with(Chip::plain("on disk")) };
+    let Some(shard) = shard(view, id) else { return frame.with(stored_chip(view, id)) };
     let cell = |fill, write: &Write| {
         let chip = Chip::new(fill, format!("{} = {}", write.name(), write.put.value));
         let chip = chip.colour(colour(write.version.site));

@@ -1,6 +1,7 @@
 //! The values inside the caches and the database, with the clients' messages between them.
 
 use super::*;
+use crate::common::checks::remains::stored_chip;
 use crate::common::pictures::violations::is_violated;
 
 fn cell_name(view: &View, id: NodeId, key: &str) -> String {
@@ -75,7 +76,8 @@ pub(super) fn figure(view: &View, past: &Past) -> Figure {
         Part::frame(title).of(id).direction(Direction::Across).with_all(cells)
     };
     let database = view.config().layout.database();
-    let row = |key: &str| Part::cell(held(view, database, key).unwrap_or(Chip::plain("on disk")));
+    let row =
+        |key: &str| Part::cell(held(view, database, key).unwrap_or(stored_chip(view, database)));
     let lead = stages(
         view,
         view.servers().map(|id| store("Cache", id, &|key| cached(view, past, id, key))),

@@ -12,6 +12,7 @@ use super::declare::{Invariant, Variant};
 use super::message::{Decision, Doubt, Kind};
 use super::participant::{Participant, Waiter};
 use super::{AtomicCommit, Message, Node};
+use crate::common::checks::remains::is_wiped;
 use crate::common::pictures::operations;
 use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Direction, Figure, Note, Part};
@@ -70,7 +71,11 @@ fn locked_account(view: &View, past: &Past, id: NodeId) -> Part {
     let cell = |chip| Part::cell(chip).named(name).title(name).as_wide_as("1000 → 1100");
     let frame = |title: String| Part::frame(title).named(format!("lock-{name}")).small();
     let Some((own, lock)) = own.and_then(|it| Some((it, it.lock?))) else {
-        let title = if own.is_some() { "Not locked" } else { "On disk" };
+        let title = match own {
+            Some(_) => "Not locked",
+            None if is_wiped(view, id) => "Wiped",
+            None => "On disk",
+        };
         return frame(title.into()).chip(Chip::plain("")).with(cell(Chip::outlined(balance)));
     };
     let txn = u64::from(lock.work.txn);

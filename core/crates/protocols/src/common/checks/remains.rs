@@ -102,6 +102,21 @@ pub(crate) fn after_loss<P: Protocol>(view: &WorldView<P>, id: NodeId) -> Option
     (view.process(id).is_none() && view.has_lost_records(id)).then(|| view.recovered(id))?
 }
 
+/// Whether a node is down, and has lost everything on its disk.
+pub(crate) fn is_wiped<P: Protocol>(view: &WorldView<P>, id: NodeId) -> bool {
+    let is_empty = view.kernel().node(id).disk.written == 0;
+    view.process(id).is_none() && view.has_lost_records(id) && is_empty
+}
+
+/// What a figure shows in place of the data of a node that is down.
+pub(crate) fn stored_chip<P: Protocol>(view: &WorldView<P>, id: NodeId) -> Chip {
+    Chip::plain(match is_wiped(view, id) {
+        true => "wiped",
+        false if view.is_damaged(id) => "damaged",
+        false => "on disk",
+    })
+}
+
 /// Looks at a node's process or, while it is down, at the one that would start from its disk.
 pub(crate) fn with_state<P: Protocol, T>(
     view: &WorldView<P>,

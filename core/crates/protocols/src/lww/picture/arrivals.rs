@@ -4,6 +4,7 @@ use super::super::declare::Event;
 use super::super::message::Kind as MessageKind;
 use super::super::{Context as Vector, Kind, Node, Replica, Write};
 use super::{View, colour, replica, time_text, vector_text};
+use crate::common::checks::remains::is_wiped;
 use crate::common::pictures::operations;
 use crate::kit::*;
 use alloc::format;
@@ -60,6 +61,9 @@ impl Arrival {
     pub(super) fn is_stored(&self, view: &View, past: &Past, key: &Text, all: &[Arrival]) -> bool {
         if let Some(replica) = replica(view, self.replica) {
             return stored(replica, key).any(|write| write_id(write) == self.id);
+        }
+        if is_wiped(view, self.replica) {
+            return false;
         }
         let noted = past.state(ON_DISK, self.replica);
         match noted.as_ref().and_then(|it| it.text.split_once(' ')) {

@@ -6,6 +6,7 @@ use super::super::declare::{Invariant, Mode, Search};
 use super::super::message::Entry;
 use super::history::APPLIED;
 use super::{View, change_text, consumer, culprit, database, event_chip};
+use crate::common::checks::remains::{is_wiped, stored_chip};
 use crate::kit::figure::Part;
 use crate::kit::*;
 use alloc::format;
@@ -41,7 +42,9 @@ fn rows(view: &View, strip: Part, items: &Items, checks: &[Invariant]) -> Part {
 /// The outbox or the event log: the latest committed events, a marker after the last one that
 /// their reader has handled, and then those of open transactions.
 fn events(view: &View, strip: Part, reader: Option<(&str, u64)>) -> Part {
-    let Some(database) = database(view) else { return strip.chip(Chip::plain("on disk")) };
+    let Some(database) = database(view) else {
+        return strip.chip(stored_chip(view, view.config().nodes.database));
+    };
     let (is_store, search) = (view.config().mode == Mode::EventStore, view.config().search());
     let cell = |fill, Entry { id, version, change }: &Entry, status: &str| {
         let checks = [Invariant::NotLost, Invariant::Versions];
@@ -118,7 +121,7 @@ pub(super) fn broker(view: &View, id: NodeId) -> Part {
                 .with_all(more.map(|count| Part::text(format!("+{count}"))))
                 .with_all(oldest.map(|(_, it)| event_chip(Fill::Held, it.change.number)))
         }
-        _ => queue.chip(Chip::plain("on disk")),
+        _ => queue.chip(stored_chip(view, id)),
     };
     Part::frame("Broker").of(id).with(queue)
 }
@@ -133,7 +136,8 @@ fn effects(view: &View, past: &Past) -> Part {
         let latest = recent[recent.len().saturating_sub(CELLS_MAX)..].iter().map(chip);
         return strip("emails", "Emails sent").slots(3).with_all(latest);
     }
-    let points = past.points(APPLIED, view.config().nodes.consumer);
+    let consumer = view.config().nodes.consumer;
+    let points = if is_wiped(view, consumer) { Vec::new() } else { past.points(APPLIED, consumer) };
     let cell = |place: usize| {
         let Point { dot, .. } = &points[place];
         let is_skipped = dot.fill != Fill::Settled;

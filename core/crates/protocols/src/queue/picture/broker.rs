@@ -5,6 +5,7 @@ use super::super::declare::{Invariant, Rule};
 use super::super::routing::pattern_text;
 use super::history::DELETED;
 use super::{View, broker_of, chip, culprit, queue_name, running_broker};
+use crate::common::checks::remains::stored_chip;
 use crate::kit::figure::{Connector, Direction, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -61,7 +62,9 @@ fn queue(view: &View, past: &Past, broker: Option<&Broker>, queue: u8) -> Part {
         1 => strip.direction(Direction::Flow).large().slots(3),
         _ => strip.direction(Direction::Flow).slots(3),
     };
-    let Some(broker) = broker else { return strip.chip(Chip::plain("on disk")) };
+    let Some(broker) = broker else {
+        return strip.chip(stored_chip(view, NodeId(view.kernel().servers)));
+    };
     let entries = &broker.queues[usize::from(queue)].entries;
     let cells = entries.iter().take(CELLS_MAX).enumerate().rev();
     let strip = strip

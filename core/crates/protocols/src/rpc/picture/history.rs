@@ -3,6 +3,7 @@
 use super::super::Timer;
 use super::super::declare::Event;
 use super::{Rule, View, client, clients_of, colour, server, server_of, storage};
+use crate::common::checks::remains::is_wiped;
 use crate::kit::*;
 use crate::world::Loss;
 use alloc::format;
@@ -56,13 +57,17 @@ fn observe_key(view: &View, id: NodeId, owner: NodeId, history: &mut History) {
     let now = match server(view, id) {
         Some(server) => storage::entry_of(view, server, owner),
         // What has reached the disk is known only at the restart.
-        None if view.config().rules.is_on(Rule::TableOnDisk) => return,
+        None if view.config().rules.is_on(Rule::TableOnDisk) && !is_wiped(view, id) => return,
         None => None,
     };
     if let (Some(before), None) = (history.last_state(KEY, owner).cloned(), &now) {
         let is_evicted = server(view, id).is_some_and(|it| !it.table.is_empty())
             && !view.config().rules.is_on(Rule::KeepUntilNext);
-        let reason = if is_evicted { "evicted" } else { "lost in the crash" };
+        let reason = match is_evicted {
+            true => "evicted",
+            false if is_wiped(view, id) => "wiped",
+            false => "lost in the crash",
+        };
         history.point(LOST_KEY, owner, before, [Chip::plain(reason)]);
     }
     history.state(KEY, owner, now);
@@ -87,6 +92,12 @@ pub(in super::super) fn observe(
         for event in events.iter().filter(|event| Event::of(event) == Some(Event::Repeat)) {
             history.point(REPEAT, id, Chip::outlined("").colour(colour(view, event.peer)), []);
         }
+    } else if is_wiped(view, id) && id.0 < view.kernel().servers {
+        if let Some(lost) = history.last_state(EFFECT, id) {
+            history.point(LOST_EFFECT, id, lost.clone(), []);
+        }
+        history.state(EFFECT, id, None);
+        history.state(COUNTER, id, Some(Chip::outlined(0)));
     }
     clients_of(view, id).for_each(|owner| observe_key(view, id, owner, history));
     let is_first_try = client(view, id).and_then(|it| it.open).is_some_and(|open| open.2 == 1);

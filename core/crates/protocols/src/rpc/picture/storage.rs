@@ -147,7 +147,10 @@ pub(super) fn note(view: &View, past: &Past, id: NodeId, is_brief: bool) -> Opti
         return Some(Note::new(counter, "One call, added twice", why).wrong_if(true));
     }
     if at(Invariant::AtLeastOnce).is_some() {
-        let why = "The reply left before the disk had synced.";
+        let why = match view.has_lost_records(id) {
+            true => "The disk has lost what it had synced.",
+            false => "The reply left before the disk had synced.",
+        };
         return Some(Note::new(counter, "A confirmed write is lost", why).wrong_if(true));
     }
     let is_quiet = is_brief || is_violated(view, Invariant::OwnAnswer);

@@ -85,7 +85,7 @@ fn server_part(view: &View, past: &Past, id: NodeId) -> Option<Part> {
         })
     });
     let empty = Chip::plain(if server.is_some() { "empty" } else { "unavailable" });
-    let disk = Part::strip().named(name("records")).title("On disk").chip(empty).with_all(records);
+    let disk = Part::strip().named(name("records")).title("Disk").chip(empty).with_all(records);
     let top = Part::row().with(request).with(totals);
     Some(frame("Server", id, schema).with(top).with(disk))
 }

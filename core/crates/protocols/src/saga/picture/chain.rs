@@ -5,6 +5,7 @@ use super::super::message::Phase;
 use super::super::steps::{Status, Step};
 use super::super::{Answer, Node, ORDERS};
 use super::{HOLDING, NAMES, REFUSAL, View, fill, latest_orders, numbered};
+use crate::common::checks::remains::with_state;
 use crate::kit::figure::{Connector, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -18,7 +19,7 @@ fn is_accused(view: &View, number: u32, step: Step) -> bool {
     own.any(|it| it.nodes.contains(&step.service()))
 }
 
-/// What has become of an order's step. It is struck through once it has been compensated.
+/// What has become of an order's step. It is struck through once it has been compensated or lost.
 fn forward(view: &View, step: Step, number: u32, traced: &Traced) -> Option<Part> {
     let has = |status| times(traced, step, status) > 0;
     let is_final = traced.phase == Some(Phase::Ended(Answer::Completed));
@@ -30,8 +31,19 @@ fn forward(view: &View, step: Step, number: u32, traced: &Traced) -> Option<Part
             None => return None,
         };
     let is_undone = has(Status::Compensated);
+    let is_lost = chip.fill != Fill::Pending && has_forgotten(view, step, number);
     let chip = numbered(view, chip, number).wrong_if(!is_undone && is_accused(view, number, step));
-    Some(Part::cell(chip).struck_if(is_undone))
+    Some(Part::cell(chip).struck_if(is_undone || is_lost))
+}
+
+/// Whether the step's service has lost its record of an order.
+fn has_forgotten(view: &View, step: Step, number: u32) -> bool {
+    let lacks_it = |node: &Node| match node {
+        Node::Service(it) => Some(it.statuses.get(number as usize).copied().flatten().is_none()),
+        _ => None,
+    };
+    view.has_lost_records(step.service())
+        && with_state(view, step.service(), lacks_it) == Some(true)
 }
 
 fn backward(view: &View, step: Step, number: u32, traced: &Traced) -> Option<Part> {

@@ -6,6 +6,7 @@ use super::super::declare::{Event, Invariant};
 use super::super::message::Kind;
 use super::super::{Rule, Snapshot};
 use super::{ROLLBACK, branch, money};
+use crate::common::checks::remains::is_wiped;
 use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
@@ -73,10 +74,14 @@ fn disk_name(id: NodeId) -> String {
 fn disk(view: &WorldView<Snapshot>, id: NodeId) -> Part {
     let known = &view.checker().rollbacks.branches[id.index()];
     let opening = [Checkpoint { balance: view.config_of(id).money, ..Checkpoint::default() }];
-    let saved = if known.checkpoints.is_empty() { &opening[..] } else { &known.checkpoints[..] };
+    let saved = match &known.checkpoints[..] {
+        _ if is_wiped(view, id) => &[],
+        [] => &opening[..],
+        all => all,
+    };
     let latest = saved[saved.len().saturating_sub(CHIPS_MAX)..].iter();
     let (title, status) = match (branch(view, id), known.restored) {
-        (None, _) => ("is down".into(), String::new()),
+        (None, _) => ("is down".into(), if is_wiped(view, id) { "wiped" } else { "" }.into()),
         (Some(it), _) if it.recovery.is_stopped() => ("rolls back".into(), String::new()),
         (Some(it), restored) => {
             let status = match restored {

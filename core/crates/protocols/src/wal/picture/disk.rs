@@ -6,6 +6,7 @@ use super::super::record::{Content, Record};
 use super::super::store::{Entry, Store};
 use super::history::syncing_lsns;
 use super::{View, brief, colour, pairs, part_name, server};
+use crate::common::checks::remains::is_wiped;
 use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
 use crate::language::DiskFault;
@@ -102,7 +103,11 @@ impl Contents {
             }
         }
         log.drain(..log.len().saturating_sub(RECORDS_MAX));
-        let earlier = observed.disk[..earlier].iter().filter(|it| !it.1.is_table()).count();
+        let mut earlier = observed.disk[..earlier].iter().filter(|it| !it.1.is_table()).count();
+        // The checker looks at the disk again only when the server starts.
+        if is_wiped(view, id) {
+            (earlier, log, tables) = Default::default();
+        }
         Contents { id, has_log: view.config().rules.is_on(Rule::Log), earlier, log, tables }
     }
 
