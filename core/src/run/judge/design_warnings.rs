@@ -1,6 +1,6 @@
 //! Warns about a design's settings that do nothing without another, and caches that stay empty.
 
-use crate::language::design_lines::{DesignLine, Word};
+use crate::language::design_lines::{Assignment, DesignLine, Word};
 use crate::language::{Action, Kind};
 use crate::run::Run;
 use alloc::format;
@@ -11,26 +11,38 @@ use happens_before_sim::design::{Design, PartId, PartKind, Setting, Stage, Verb}
 impl Run {
     /// The [warnings](Run::warnings) about a design's parts and settings. They are known before it runs.
     pub fn design_warnings(&self) -> Vec<(u32, String)> {
-        let Some(design) = self.design() else { return Vec::new() };
-        let changed = self.scenario.lines().filter_map(|(_, kind)| match kind {
-            Kind::At { action: Action::ChangeDesign(it), .. }
-            | Kind::When { then: Action::ChangeDesign(it), .. } => Some(it.setting),
-            _ => None,
-        });
-        let changed: Vec<Setting> = changed.collect();
-        let warning = |(line, kind): (u32, &Kind)| {
-            if let Kind::Design(DesignLine::Part(name, PartKind::Cache)) = kind {
-                return Some((line, never_filled(&design, &name.text)?));
-            }
-            let Kind::Design(DesignLine::Set(it)) = kind else { return None };
+        let Some(roster) = self.world.kernel.roster() else { return Vec::new() };
+        let design = &**roster.design();
+        let changes = self.scenario.lines().filter_map(|(line, kind)| Some((line, change(kind)?)));
+        let changed: Vec<(u32, Setting)> = changes.map(|(line, it)| (line, it.setting)).collect();
+        let idle = |line: u32, it: &Assignment, design: &Design| {
             let part = |word: &Word| design.part_named(&word.text);
             let ends = (part(&it.target.part)?, it.target.callee.as_ref().and_then(part));
-            let (other, needed) = unmet(&design, ends, it.setting)?;
-            // An action may switch the other setting on.
-            (!changed.contains(&other))
-                .then(|| (line, format!("{} does nothing without {needed}", it.setting.word())))
+            let (other, needed) = unmet(design, ends, it.setting)?;
+            // Another action may switch the other setting on.
+            (!changed.iter().any(|(at, setting)| *at != line && *setting == other))
+                .then(|| format!("{} does nothing without {needed}", it.setting.word()))
+        };
+        let warning = |(line, kind): (u32, &Kind)| {
+            let why = match kind {
+                Kind::Design(DesignLine::Part(name, PartKind::Cache)) => {
+                    never_filled(design, &name.text)
+                }
+                Kind::Design(DesignLine::Set(it)) => idle(line, it, design),
+                _ => change(kind).and_then(|it| idle(line, it, &it.applied_to(design)?)),
+            };
+            Some((line, why?))
         };
         self.scenario.lines().filter_map(warning).collect()
+    }
+}
+
+/// The setting that an action changes.
+fn change(kind: &Kind) -> Option<&Assignment> {
+    match kind {
+        Kind::At { action: Action::ChangeDesign(it), .. }
+        | Kind::When { then: Action::ChangeDesign(it), .. } => Some(it),
+        _ => None,
     }
 }
 
@@ -78,6 +90,7 @@ fn unmet(
     Some(match setting {
         _ if !is_on(setting) => return None,
         Rate | Ramp if is_on(Load) => (Load, "“load open”"),
+        Ramp => (Rate, "an action that changes the rate"),
         ThinkTime if !is_on(Load) => (Load, "“load closed”"),
         ReadBack if !has_reads() => (ReadBack, "a type of request that only reads"),
         Failover | Replication | Lag | ReplicaRegion if !is_on(Replicas) => (Replicas, "replicas"),

@@ -4,6 +4,7 @@
 mod condition;
 pub(super) mod design_warnings;
 pub(super) mod former_names;
+mod prerequisites;
 pub(super) mod properties;
 mod report;
 mod shortfalls;

@@ -1,5 +1,5 @@
 //! Lines that are valid but do not do what they say: commands that a node ignores, parameters that
-//! the protocol overrules, load without a client, chaos that draws nothing or stops early,
+//! the protocol overrules or does not use, load without a client, chaos that draws nothing or stops early,
 //! incomplete operations, hidden captions, and mistakes in comments about the picture.
 
 use crate::declare::Unit;
@@ -9,7 +9,8 @@ use crate::language::{
     NodeName, OperationCall, Property, RUN_WORDS, Value,
 };
 use crate::run::Run;
-use crate::world::jobs::{Configuration, Operations};
+use crate::run::play::line_effects::rank_of;
+use crate::world::jobs::Operations;
 use crate::world::{Command, LineClass};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -17,15 +18,21 @@ use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 use litemap::LiteMap;
 
-/// The node and the value, if a line or its action sets a rate or a number of users.
-fn load_set_by(kind: &Kind) -> Option<(Option<Name>, &Value)> {
+/// The node, the parameter and the value, if a line or its action sets one.
+pub(super) fn setting_of(kind: &Kind) -> Option<(Option<Name>, &str, &Value)> {
     let (Kind::Set { node, name, value }
     | Kind::At { action: Action::Set { node, name, value }, .. }
     | Kind::When { then: Action::Set { node, name, value }, .. }) = kind
     else {
         return None;
     };
-    matches!(name.as_str(), "rate" | "users").then_some((*node, value))
+    Some((*node, name, value))
+}
+
+/// The node and the value, if a line or its action sets a rate or a number of users.
+fn load_set_by(kind: &Kind) -> Option<(Option<Name>, &Value)> {
+    let (node, name, value) = setting_of(kind)?;
+    matches!(name, "rate" | "users").then_some((node, value))
 }
 
 impl Run {
@@ -36,7 +43,12 @@ impl Run {
         let mut warnings = self.ignored_commands();
         for (line, kind) in self.scenario.lines() {
             let why = match kind {
-                Kind::Set { node, name, value } => self.unused_value(*node, name, value),
+                Kind::Set { node, name, value } => self.unused_value(None, *node, name, value),
+                Kind::At { action: Action::Set { node, name, value }, .. }
+                | Kind::When { then: Action::Set { node, name, value }, .. } => {
+                    let action = rank_of(&self.world, line);
+                    action.and_then(|it| self.unused_value(Some(it), *node, name, value))
+                }
                 Kind::Never(Property::Field { node, field, value: FieldValue::Is(value) }) => {
                     self.comparison_in_words(node, field, &value.to_string())
                 }
@@ -126,7 +138,14 @@ impl Run {
         })
     }
 
-    fn unused_value(&self, node: Option<Name>, name: &str, value: &Value) -> Option<String> {
+    /// `action` is the place of an `at` or `when` line in the plan.
+    fn unused_value(
+        &self,
+        action: Option<(LineClass, u32)>,
+        node: Option<Name>,
+        name: &str,
+        value: &Value,
+    ) -> Option<String> {
         let id = node.and_then(|node| self.world.kernel.find(&node.into()));
         if let Some((node, id)) = node.zip(id)
             && name.starts_with("client-")
@@ -134,14 +153,18 @@ impl Run {
         {
             return Some(format!("only clients use {name}, and {node} is not a client"));
         }
-        let (used, why) = self.world.members.overrules(id, self.scenario.nodes(), name)?;
-        let parameter = self.declaration().parameters.iter().find(|known| known.name == name)?;
-        let used = match parameter.unit {
-            Unit::Choice(words) => Value::Word(words.get(used as usize)?.to_string()),
-            Unit::Count => Value::Count(used),
-            _ => Value::Duration(crate::language::Range { low: used, high: used }),
-        };
-        (used != *value).then(|| format!("{name} is {used}, not {value}, because {why}"))
+        let parameters = self.declaration().parameters;
+        let index = parameters.iter().position(|known| known.name == name)?;
+        let overruled = self.world.overruled(action, id, index).and_then(|(used, why)| {
+            let used = match parameters[index].unit {
+                Unit::Choice(words) => Value::Word(words.get(used as usize)?.to_string()),
+                Unit::Count => Value::Count(used),
+                _ => Value::Duration(crate::language::Range { low: used, high: used }),
+            };
+            (used != *value).then(|| format!("{name} is {used}, not {value}, because {why}"))
+        });
+        let is_default = value.numbers(&parameters[index]) == parameters[index].default;
+        overruled.or_else(|| self.unmet_prerequisite(name).filter(|_| !is_default))
     }
 
     fn idle_chaos(&self, line: u32, chaos: &Chaos) -> Option<String> {

@@ -409,7 +409,7 @@ impl LineEffects {
 }
 
 /// A line's class and its index within that class, if it is part of the world's plan.
-fn rank_of(world: &World, line: u32) -> Option<(LineClass, u32)> {
+pub(in crate::run) fn rank_of(world: &World, line: u32) -> Option<(LineClass, u32)> {
     let plan = world.plan();
     let at = plan.at.iter().position(|at| at.line == line);
     let when = plan.when.iter().position(|when| when.line == line);

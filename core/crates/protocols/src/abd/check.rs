@@ -88,7 +88,7 @@ impl Checker<Node> for Invariants {
         found: &mut Findings,
     ) {
         match process {
-            Node::Client(client) => self.check_client(node, client, fresh, found),
+            Node::Client(client) => self.check_client(node, client, fresh, kernel, found),
             Node::Replica(_) => {
                 self.replicas[node.index()].count_synced(node, kernel);
                 self.check_records(node, fresh, found);
@@ -316,6 +316,7 @@ impl Invariants {
         node: NodeId,
         client: &Client,
         fresh: &[EffectOf<Node>],
+        kernel: &Kernel,
         found: &mut Findings,
     ) {
         let done = |effect: &EffectOf<Node>| matches!(effect, Effect::Reply { .. });
@@ -326,7 +327,7 @@ impl Invariants {
         let of = self.replicas.len();
         self.examined.add(Invariant::Durability.index(), u64::from(*tag != Tag::NONE));
         if *tag != Tag::NONE && disks < usize::from(majority(of as u16)) {
-            let who = format!("c{}", usize::from(node.0) + 1 - of);
+            let who = kernel.name_of(node);
             let statement = format!(
                 "{who} finished with a value of {key} that is on only {disks} of {of} disks."
             );

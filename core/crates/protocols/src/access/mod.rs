@@ -70,6 +70,8 @@ impl Protocol for AccessControl {
     type Machine = Gate;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["poll-interval"], "revocation", &["list"])];
     const NAMES: Names =
         Names::aliases(&["access-control", "rbac", "jwt", "access-tokens", "authorization"]);
 

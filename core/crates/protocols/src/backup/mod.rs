@@ -73,6 +73,8 @@ impl Protocol for PrimaryBackup {
     type Machine = KeyValue;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["acks"], "mode", &["semi-sync"])];
     const NAMES: Names = Names::aliases(&["primary-replica", "leader-follower", "backup"])
         .related(&["replication", "chain-replication"]);
 

@@ -72,6 +72,17 @@ impl Protocol for LoadBalancing {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[
+        Prerequisite::on_choice(&["load-source"], "policy", &["least-outstanding", "two-choices"]),
+        Prerequisite::on_count(&["sync-interval", "drain-timeout", "strategy"], "controllers", 1),
+        Prerequisite::on_choice(
+            &["target-utilisation", "scale-interval", "stabilisation"],
+            "autoscale",
+            &["on"],
+        ),
+        Prerequisite::on_choice(&["max-surge", "max-unavailable"], "strategy", &["rolling"]),
+        Prerequisite::on_choice(&["keep-old"], "strategy", &["blue-green"]),
+    ];
     const NAMES: Names = Names::aliases(&["load-balancer", "load-balancing"]).related(&[
         "autoscaling",
         "autoscaler",

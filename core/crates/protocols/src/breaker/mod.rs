@@ -126,6 +126,11 @@ impl Protocol for CircuitBreaker {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[Prerequisite::on_choice(
+        &["window", "minimum-calls", "failure-threshold", "slow-call", "open-time", "probes"],
+        "breaker",
+        &["on"],
+    )];
     const NAMES: Names =
         Names::aliases(&["circuit-breaker", "circuit-breakers"]).related(&["bulkhead"]);
 

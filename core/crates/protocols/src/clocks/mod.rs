@@ -290,6 +290,8 @@ impl Protocol for Clocks {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["max-offset"], "clock", &["hlc"])];
     const NAMES: Names = Names::aliases(&[
         "logical-clocks",
         "logical-clock",

@@ -64,6 +64,8 @@ impl Protocol for AtomicCommit {
     type Machine = Bank;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["heartbeat", "election-timeout"], "variant", &["replicated"])];
     const NAMES: Names =
         Names::aliases(&["2pc", "two-phase-commit", "2-phase-commit", "atomic-commit"]).modes(&[
             Mode::new(

@@ -54,6 +54,7 @@ struct Asked {
 #[derive(Clone, Debug)]
 pub struct Invariants {
     servers: usize,
+    client_names: ClientNames,
     keys: LiteMap<Text, Truth>,
     /// The open transactions, by client and request number.
     asked: LiteMap<(NodeId, u64), Asked>,
@@ -131,10 +132,9 @@ impl Invariants {
         })
     }
 
-    /// The name of a request's client, such as "c1". Clients' node IDs follow those of the servers.
+    /// The name of a request's client, such as "c1".
     fn name(&self, request: RequestId) -> String {
-        let client = (request.client.index() + 1).saturating_sub(self.servers);
-        format!("c{client}")
+        self.client_names.of(request.client).to_string()
     }
 
     fn truth(&mut self, key: &Text) -> &mut Truth {
@@ -332,6 +332,7 @@ impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers: usize::from(servers),
+            client_names: ClientNames::default(),
             keys: LiteMap::new(),
             asked: LiteMap::new(),
             floor: None,
@@ -351,6 +352,7 @@ impl Checker<Node> for Invariants {
         kernel: &Kernel,
         found: &mut Findings,
     ) {
+        self.client_names.clone_from(kernel.client_names());
         self.lost.report(found);
         self.examined.note(Invariant::Clock.index());
         if !self.off

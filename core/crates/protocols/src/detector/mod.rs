@@ -130,6 +130,10 @@ impl Protocol for Detector {
     type Machine = Nothing;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[
+        Prerequisite::on_choice(&["threshold", "window"], "detector", &["phi"]),
+        Prerequisite::on_choice(&["suspicion"], "verdict", &["refutable"]),
+    ];
     const NAMES: Names = Names::aliases(&[
         "failure-detector",
         "failure-detectors",

@@ -138,6 +138,10 @@ impl Protocol for Dynamo {
     type Machine = KeyValue;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[
+        Prerequisite::on_choice(&["compare"], "anti-entropy", &["on", "merkle"]),
+        Prerequisite::on_choice(&["tree-depth"], "anti-entropy", &["merkle"]),
+    ];
     const NAMES: Names = Names::aliases(&["leaderless-replication", "quorum-replication"])
         .related(&["replication", "cassandra", "riak", "dynamodb", "quorum", "quorums"]);
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);

@@ -70,6 +70,8 @@ impl Protocol for Gossip {
     type Machine = Town;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["feedback", "stop-after"], "stop", &["counter", "coin"])];
     const NAMES: Names = Names::aliases(&["epidemic", "gossip-protocol"]);
 
     hooks! {

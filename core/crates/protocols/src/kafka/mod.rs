@@ -139,6 +139,14 @@ impl Protocol for Kafka {
     type Machine = cluster::Store;
     type Check = cluster::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[
+        Prerequisite::on_choice(&["min-insync"], "acks", &["all"]),
+        Prerequisite::on_count(
+            &["assignor", "work", "consumer-timeout", "rebalance-timeout"],
+            "consumers",
+            1,
+        ),
+    ];
     const NAMES: Names = Names::aliases(&["apache-kafka"]);
 
     hooks! {

@@ -280,15 +280,15 @@ pub use crate::language::Draft;
 pub use crate::language::OperationCall;
 pub use crate::machine::{Machine, Text};
 pub use crate::process::{
-    BootError, Cells, Context, DiskEvent, Effect, EffectOf, Inspection, NodeId, NodeStatus,
-    Process, RequestId, Role, Stored, Wire, WriteId,
+    BootError, Cells, ClientNames, Context, DiskEvent, Effect, EffectOf, Inspection, NodeId,
+    NodeStatus, Process, RequestId, Role, Stored, Wire, WriteId,
 };
 pub use crate::quorum::majority;
 pub use crate::rng::Rng;
 pub use crate::view::{Cell, Safety, Votes};
 pub use crate::world::{
-    Cause, Explored, HangingDisk, Kernel, Protocol, Question, Reason, Registered, Setup, Situation,
-    TraceEvent, TraceEventKind, WhyNot, WorldView,
+    Cause, Explored, HangingDisk, Kernel, Prerequisite, Protocol, Question, Reason, Registered,
+    Setup, Situation, TraceEvent, TraceEventKind, WhyNot, WorldView,
 };
 pub use happens_before_sim::diagram::figure;
 pub use happens_before_sim::diagram::{

@@ -4,7 +4,7 @@ use super::{Param, Settings};
 use crate::declare::{Declaration, Parameter, Suffix, Vocabulary};
 use crate::language::Draft;
 use crate::rng::Rng;
-use crate::world::{ConfigOf, HangingDisk, Protocol, RandomRuns, Registered};
+use crate::world::{ConfigOf, HangingDisk, Prerequisite, Protocol, RandomRuns, Registered};
 
 /// A protocol with its other names, its units and its hints for random runs. `Run::among` and the
 /// parser take a list of these.
@@ -31,6 +31,8 @@ pub struct Profile {
     pub random_runs: Option<&'static RandomRuns>,
     /// See [`Protocol::HANGING_DISK`].
     pub hanging_disk: Option<HangingDisk>,
+    /// See [`Protocol::PREREQUISITES`].
+    pub prerequisites: &'static [Prerequisite],
     /// Its parameters, each with the way that random runs vary it.
     pub params: &'static [Param],
     /// See [`Protocol::adjust_random_run`].
@@ -48,6 +50,7 @@ impl Profile {
         Profile {
             random_runs: P::RANDOM_RUNS,
             hanging_disk: P::HANGING_DISK,
+            prerequisites: P::PREREQUISITES,
             params: <ConfigOf<P>>::PARAMS,
             adjust: P::adjust_random_run,
             adjust_live: P::adjust_live_run,
@@ -63,6 +66,7 @@ impl Profile {
             vocabulary,
             random_runs: None,
             hanging_disk: None,
+            prerequisites: &[],
             params: &[],
             adjust: |_, _, _| {},
             adjust_live: |_, _, _| {},

@@ -22,6 +22,7 @@ struct Pending {
 #[derive(Clone, Debug)]
 pub struct Gateway {
     pub(super) config: Rc<Config>,
+    client_names: ClientNames,
     /// For each client, this gateway's equal share.
     pub(super) allowances: Vec<Allowance>,
     pub(super) shares: Shares,
@@ -148,6 +149,7 @@ impl Actor<Node> for Gateway {
     fn boot(config: &Rc<Config>, _: Disk<()>, cx: &mut Context<Node>) -> Result<Self, BootError> {
         let mut gateway = Gateway {
             config: config.clone(),
+            client_names: cx.client_names(),
             allowances: Allowance::for_clients(config, config.share(cx.id()), cx),
             shares: Shares::new(config, cx),
             pending: BTreeMap::new(),
@@ -222,8 +224,8 @@ impl Actor<Node> for Gateway {
         let fields = Inspection::default().field("passed", self.passed);
         let fields = fields.field("refused", self.refused);
         let leased = self.shares.rates.iter().filter(|_| self.config.sharing == Sharing::Leases);
-        leased.zip(1..).fold(fields, |fields, (rate, client)| {
-            fields.field(&alloc::format!("share-of-c{client}"), rate)
+        leased.zip(0..).fold(fields, |fields, (rate, client)| {
+            fields.field(&alloc::format!("share-of-{}", self.client_names.at(client)), rate)
         })
     }
 

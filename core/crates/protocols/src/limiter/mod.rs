@@ -60,6 +60,11 @@ impl Protocol for Limiter {
     type Machine = Api;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[
+        Prerequisite::on_choice(&["fallback"], "sharing", &["counter", "leases"]),
+        Prerequisite::on_choice(&["counter-timeout"], "sharing", &["counter"]),
+        Prerequisite::on_choice(&["lease"], "sharing", &["leases"]),
+    ];
     const NAMES: Names = Names::aliases(&[
         "rate-limiter",
         "rate-limiting",

@@ -11,7 +11,7 @@ use crate::common::checks::deferred::Deferred;
 use crate::common::files::{self, Found, Synced, Watch};
 use crate::fencing::Token;
 use crate::machine::Text;
-use crate::process::{Effect, EffectOf, NodeId};
+use crate::process::{ClientNames, Effect, EffectOf, NodeId};
 use crate::world::Kernel;
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -58,6 +58,7 @@ impl Grants {
 #[derive(Clone, Debug, Hash)]
 pub struct Invariants {
     servers: u16,
+    client_names: ClientNames,
     clients: LiteMap<NodeId, Known>,
     /// The grants so far, by lock name.
     grants: LiteMap<Text, Grants>,
@@ -86,6 +87,7 @@ impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers,
+            client_names: ClientNames::default(),
             clients: LiteMap::new(),
             grants: LiteMap::new(),
             store: Watch::default(),
@@ -103,6 +105,7 @@ impl Checker<Node> for Invariants {
         kernel: &Kernel,
         found: &mut Findings,
     ) {
+        self.client_names.clone_from(kernel.client_names());
         match process {
             Node::Client(client) => {
                 let before = self.clients.get(&node).cloned().unwrap_or_default();
@@ -145,7 +148,7 @@ impl Checker<Node> for Invariants {
                     if !server.is_in_a_cycle(victim, waiting) {
                         let statement = format!(
                             "The service refuses {} because of a deadlock that does not exist.",
-                            self.name(victim)
+                            self.client_names.of(victim)
                         );
                         found.push(
                             Invariant::RealDeadlock
@@ -222,11 +225,6 @@ impl Invariants {
         Ok(self.examined.judgement(check, singular, plural))
     }
 
-    /// A client's name. Clients are numbered after the servers and the storage node.
-    fn name(&self, client: NodeId) -> alloc::string::String {
-        format!("c{}", client.0.saturating_sub(self.servers))
-    }
-
     /// Checks that the token which a client has just received is unique and higher than earlier
     /// ones.
     fn check_grant(&mut self, node: NodeId, held: &Held, before: &Known, found: &mut Findings) {
@@ -237,7 +235,8 @@ impl Invariants {
         self.examined.add(Invariant::Monotonic.index(), (before.floor > Token::NONE).into());
         let (other, its_turn) = grants.insert(held.token, (node, turn));
         if (other, its_turn) != (node, turn) {
-            let (a, b, token) = (self.name(other), self.name(node), held.token);
+            let (a, b, token) =
+                (self.client_names.of(other), self.client_names.of(node), held.token);
             let statement =
                 format!("{a} and {b} both got token {token} for the lock on “{}”.", held.lock);
             let nodes = alloc::vec![other, node];
@@ -253,7 +252,7 @@ impl Invariants {
         if held.token <= before.floor {
             let statement = format!(
                 "{} gets token {} for “{}”, but token {} was already issued.",
-                self.name(node),
+                self.client_names.of(node),
                 held.token,
                 held.lock,
                 before.floor
@@ -286,9 +285,9 @@ impl Invariants {
                 if relies(node, ours) && relies(*other, theirs) {
                     let statement = format!(
                         "{} (token {}) and {} (token {}) both hold the lock on “{}”.",
-                        self.name(*other),
+                        self.client_names.of(*other),
                         theirs.token,
-                        self.name(node),
+                        self.client_names.of(node),
                         ours.token,
                         ours.lock
                     );
@@ -317,7 +316,7 @@ impl Invariants {
                 Found::Older(format!(
                     "Storage accepts invented token {} from {}, whose {real} is older than {granted}.",
                     write.token,
-                    self.name(id.client)
+                    self.client_names.of(id.client)
                 ))
             })
         })

@@ -256,7 +256,7 @@ impl Holding {
         .into()
     }
 
-    /// A label for a cell of the log table, such as "34 c2".
+    /// A label for a cell of the log table, such as "34 c2". It numbers the clients by position.
     pub fn short(&self, before_clients: u16) -> alloc::string::String {
         match self.owner {
             None if self.token == Token::NONE => alloc::string::String::new(),

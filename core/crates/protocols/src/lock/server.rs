@@ -17,7 +17,7 @@ use crate::fencing::Token;
 use crate::kit::Emit;
 use crate::kit::client::ClientReply;
 use crate::machine::{Answer, Command, Text};
-use crate::process::{BootError, Effect, NodeId, Process, RequestId, Stored, WriteId};
+use crate::process::{BootError, ClientNames, Effect, NodeId, Process, RequestId, Stored, WriteId};
 use crate::raft;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -72,8 +72,7 @@ struct Lock {
 pub struct Server {
     raft: raft::Node,
     config: Rc<Config>,
-    /// The node ID of the first client.
-    clients_from: u16,
+    client_names: ClientNames,
     /// The term that this server leads, or 0 if it is not the leader. Invariant: commands are
     /// proposed only while Raft leads this term. The fields below are reset whenever it changes.
     term: u64,
@@ -111,7 +110,7 @@ impl Server {
         Ok(Server {
             raft: booted?,
             config: config.clone(),
-            clients_from: cx.servers() + cx.services().count() as u16,
+            client_names: cx.client_names(),
             term: 0,
             proposed: 0,
             locks: LiteMap::new(),
@@ -614,6 +613,11 @@ impl Server {
 
     /// A label for a cell of the log table, such as "34 c2".
     pub(super) fn label(&self, holding: Holding) -> alloc::string::String {
-        holding.short(self.clients_from)
+        match holding.owner {
+            Some((client, _)) => {
+                alloc::format!("{} {}", holding.token, self.client_names.of(client))
+            }
+            None => holding.short(0),
+        }
     }
 }

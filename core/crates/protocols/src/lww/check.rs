@@ -38,6 +38,7 @@ struct Asked {
 #[derive(Clone, Debug)]
 pub struct Invariants {
     replicas: usize,
+    client_names: ClientNames,
     keys: LiteMap<Text, Truth>,
     /// The writes that have not been answered, by client and request number.
     asked: LiteMap<(NodeId, u64), Asked>,
@@ -73,11 +74,9 @@ impl Invariants {
         self.examined.judgement(check, singular, plural)
     }
 
-    /// The name of a request's client, such as "c1". Clients' node IDs follow those of the
-    /// replicas.
+    /// The name of a request's client, such as "c1".
     fn name(&self, request: RequestId) -> String {
-        let client = request.client.index() + 1 - self.replicas.min(request.client.index());
-        format!("c{client}")
+        self.client_names.of(request.client).to_string()
     }
 
     fn truth(&mut self, key: &Text) -> &mut Truth {
@@ -215,7 +214,8 @@ impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         let (keys, asked, examined) = Default::default();
         let disks = alloc::vec![Folded::default(); servers.into()];
-        Invariants { replicas: usize::from(servers), keys, asked, disks, examined }
+        let client_names = ClientNames::default();
+        Invariants { replicas: usize::from(servers), client_names, keys, asked, disks, examined }
     }
 
     fn booted(&mut self, node: NodeId, _process: &Node, records: &Chunked<Record>) {
@@ -241,9 +241,10 @@ impl Checker<Node> for Invariants {
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
-        _kernel: &Kernel,
+        kernel: &Kernel,
         found: &mut Findings,
     ) {
+        self.client_names.clone_from(kernel.client_names());
         let Node::Replica(replica) = process else {
             return fresh.iter().for_each(|effect| self.note_client_effect(effect));
         };

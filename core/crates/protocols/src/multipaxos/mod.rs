@@ -110,6 +110,8 @@ impl Protocol for MultiPaxos {
     type Machine = KeyValue;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["lease", "clock-drift-bound"], "reads", &["lease"])];
     const NAMES: Names = Names::aliases(&["multi-paxos"]).related(&[
         "consensus",
         "log-replication",

@@ -106,7 +106,6 @@ pub struct Invariants {
     tasks: LiteMap<(NodeId, NodeId, u64), Shown>,
     /// Where the time of each synchronised host has come from.
     lineages: LiteMap<NodeId, Lineage>,
-    servers: u16,
     examined: Examined,
     /// A host has taken a sample from an exchange that is no longer remembered.
     has_unknown_sample: bool,
@@ -341,8 +340,9 @@ impl Invariants {
         node: NodeId,
         id: RequestId,
         took_us: i64,
-        now: Shown,
+        kernel: &Kernel,
     ) -> Option<Finding> {
+        let now = Shown::of(kernel, node);
         let begun = self.tasks.remove(&(node, id.client, id.number))?;
         self.examined.note(Invariant::Duration.index());
         let passed_us = now.true_us - begun.true_us;
@@ -351,9 +351,9 @@ impl Invariants {
             return None;
         }
         let statement = format!(
-            "n{} reports that c{}'s task took {}, but it really took {}.",
+            "n{} reports that {}'s task took {}, but it really took {}.",
             node.0 + 1,
-            id.client.0 + 1 - self.servers,
+            kernel.name_of(id.client),
             duration(took_us),
             duration(passed_us),
         );
@@ -368,12 +368,11 @@ impl Invariants {
 }
 
 impl Checker<Node> for Invariants {
-    fn new(servers: u16) -> Invariants {
+    fn new(_: u16) -> Invariants {
         Invariants {
             pairs: LiteMap::new(),
             tasks: LiteMap::new(),
             lineages: LiteMap::new(),
-            servers,
             examined: Examined::default(),
             has_unknown_sample: false,
             has_wrong_sample: false,
@@ -420,7 +419,7 @@ impl Checker<Node> for Invariants {
                     }
                 }
                 Effect::Send { message: Message::Told(id, Answer::Took(us)), .. } => {
-                    found.extend(self.check_duration(node, *id, *us, now));
+                    found.extend(self.check_duration(node, *id, *us, kernel));
                 }
                 Effect::Send { to, message, .. } => self.record_send(node, *to, message, now),
                 // Every correction sets the slew, even one that then steps the clock.

@@ -114,6 +114,8 @@ impl Protocol for NetworkTime {
     type Machine = Midnight;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["step-threshold"], "correction", &["step"])];
     const NAMES: Names = Names::aliases(&[
         "clock-synchronization",
         "clock-synchronisation",

@@ -7,12 +7,13 @@ use super::message::{Message, Record};
 use super::{Node, Timer};
 use crate::common::parts::numbered::message_number;
 use crate::kit::*;
-use alloc::format;
 
 /// A client's memory.
 #[derive(Clone)]
 pub struct Client {
     config: Rc<Config>,
+    /// The owner of whatever it registers.
+    name: Text,
     /// The first one has been sent.
     pending: Vec<(RequestId, Request)>,
     /// The version of this client's latest write to each key.
@@ -27,10 +28,11 @@ impl Actor<Node> for Client {
     fn boot(
         config: &Rc<Config>,
         _: Disk<Record>,
-        _: &mut Context<Node>,
+        cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
         Ok(Client {
             config: config.clone(),
+            name: cx.client_names().of(cx.id()).to_string().into(),
             pending: Vec::new(),
             written: Vec::new(),
             latest: None,
@@ -96,7 +98,7 @@ impl Client {
             return cx.send(self.config.nodes.consumer, query, WriteId::NONE);
         };
         if let Action::Register(owner) = &mut action {
-            *owner = format!("c{}", cx.client_index() + 1).into();
+            *owner = self.name.clone();
         }
         let service = first_server(cx, &self.config.first_servers, 0);
         cx.send(service, Message::Request(Change { number, key, action }), WriteId::NONE);

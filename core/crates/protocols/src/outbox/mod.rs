@@ -71,6 +71,11 @@ impl Protocol for Outbox {
     type Machine = data::Acceptance;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[Prerequisite::on_choice(
+        &["poll-interval"],
+        "publish",
+        &["outbox", "change-capture", "event-store"],
+    )];
     const NAMES: Names = Names::NONE.modes(&[
         crate::declare::Mode::new("outbox", "publish", "outbox", &["transactional-outbox"]),
         crate::declare::Mode::new(

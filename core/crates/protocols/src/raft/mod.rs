@@ -246,6 +246,8 @@ impl Protocol for Raft {
     type Machine = KeyValue;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["clock-drift-bound"], "reads", &["lease"])];
     const NAMES: Names = Names::NONE.related(&[
         "consensus",
         "election",

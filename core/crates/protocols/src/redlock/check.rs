@@ -129,7 +129,7 @@ impl Invariants {
         kernel: &Kernel,
         found: &mut Findings,
     ) {
-        let name = |client: NodeId| format!("c{}", client.0.saturating_sub(self.servers));
+        let name = |client: NodeId| kernel.name_of(client);
         for (other, (lock, lease)) in self.relies_on.iter().filter(|(other, _)| **other != node) {
             let shows_us = kernel.node(*other).clock.local_us(kernel.now_us);
             if *lock == mine.0 && lease.holds_at(shows_us) {

@@ -13,8 +13,7 @@ type Context<'a> = crate::process::Context<'a, Node>;
 #[derive(Clone, Debug, Hash)]
 pub struct Instance {
     config: Rc<Config>,
-    /// The node ID of the first client.
-    clients_from: u16,
+    client_names: ClientNames,
     locks: Locks,
 }
 
@@ -55,8 +54,7 @@ impl Instance {
         if !config.rules.is_on(Rule::KeepLocks) {
             locks = LiteMap::new();
         }
-        let clients_from = cx.servers() + cx.services().count() as u16;
-        Instance { config: config.clone(), clients_from, locks }
+        Instance { config: config.clone(), client_names: cx.client_names(), locks }
     }
 
     /// The clock that expires keys. Redis uses the wall clock (Kleppmann 2016).
@@ -72,8 +70,7 @@ impl Instance {
     /// The name and the holder of each lock, for display.
     pub fn fields(&self) -> Vec<(String, String)> {
         let of = |(name, (mine, _)): (&Text, &(Mine, u64))| {
-            let number = mine.client.0.saturating_sub(self.clients_from) + 1;
-            (name.to_string(), alloc::format!("c{number}"))
+            (name.to_string(), self.client_names.of(mine.client).to_string())
         };
         self.locks.iter().map(of).collect()
     }

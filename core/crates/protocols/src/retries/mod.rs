@@ -101,6 +101,12 @@ impl Protocol for Retries {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[
+        Prerequisite::on_count(&["backoff", "backoff-cap", "jitter"], "attempts", 2)
+            .or_with("workload", "contention"),
+        Prerequisite::on_choice(&["writers"], "workload", &["contention"]),
+        Prerequisite::on_count(&["straggler-delay"], "straggler-percent", 1),
+    ];
     const NAMES: Names = Names::aliases(&["retry", "backoff"]);
 
     hooks! {

@@ -64,19 +64,20 @@ impl Log {
 #[derive(Clone, Debug)]
 pub struct Invariants {
     servers: Vec<Log>,
+    client_names: ClientNames,
     examined: Examined,
     /// A client got a reply to an addition that no server has executed.
     has_foreign_reply: bool,
     compatibility: Compatibility,
 }
 
-/// Such as "c2's operation 7". The clients' IDs follow those of the servers.
-fn operation_name(id: RequestId, servers: usize) -> String {
-    format!("c{}'s operation {}", (id.client.index() + 1).saturating_sub(servers), id.number)
+/// Such as "c2's operation 7".
+fn operation_name(id: RequestId, clients: &ClientNames) -> String {
+    format!("{}'s operation {}", clients.of(id.client), id.number)
 }
 
-fn lost_effect(id: RequestId, server: NodeId, servers: usize) -> Finding {
-    let (operation, name) = (operation_name(id, servers), server_name(server));
+fn lost_effect(id: RequestId, server: NodeId, clients: &ClientNames) -> Finding {
+    let (operation, name) = (operation_name(id, clients), server_name(server));
     let statement = format!("{operation} was confirmed, but {name} has lost its effect.");
     Invariant::AtLeastOnce
         .finding(server, statement)
@@ -125,7 +126,7 @@ impl Invariants {
             2 => "twice".into(),
             times => format!("{times} times"),
         };
-        let (operation, name) = (operation_name(id, self.servers.len()), server_name(server));
+        let (operation, name) = (operation_name(id, &self.client_names), server_name(server));
         let statement = format!("{operation} has taken effect {often} on {name}.");
         Some(
             Invariant::AtMostOnce
@@ -142,7 +143,7 @@ impl Invariants {
         (is_read, total): (bool, Total),
         found: &mut Findings,
     ) {
-        let servers = self.servers.len();
+        let clients = &self.client_names;
         let Some(log) = self.servers.get_mut(server.index()) else { return };
         self.examined.note(Invariant::OwnAnswer.index());
         self.examined.add(Invariant::AtLeastOnce.index(), (!is_read).into());
@@ -150,7 +151,7 @@ impl Invariants {
             traced.is_answered = true;
             traced.clone()
         });
-        found.extend(traced.is_lost().then(|| lost_effect(id, server, servers)));
+        found.extend(traced.is_lost().then(|| lost_effect(id, server, clients)));
         let wrong = if traced.totals.contains(&total) {
             return;
         } else if traced.has_written {
@@ -161,7 +162,7 @@ impl Invariants {
         } else {
             "it read another value"
         };
-        let statement = format!("{} returned {total}, but {wrong}.", operation_name(id, servers));
+        let statement = format!("{} returned {total}, but {wrong}.", operation_name(id, clients));
         found.push(Invariant::OwnAnswer.finding(id.client, statement).value(total).operation(id));
     }
 }
@@ -170,7 +171,8 @@ impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         let servers = vec![Log::default(); servers.into()];
         let (examined, compatibility) = Default::default();
-        Invariants { servers, examined, has_foreign_reply: false, compatibility }
+        let client_names = ClientNames::default();
+        Invariants { servers, client_names, examined, has_foreign_reply: false, compatibility }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {
@@ -184,9 +186,10 @@ impl Checker<Node> for Invariants {
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
-        _kernel: &Kernel,
+        kernel: &Kernel,
         found: &mut Findings,
     ) {
+        self.client_names.clone_from(kernel.client_names());
         if let Some(log) = self.servers.get_mut(node.index()) {
             log.lost.report(found);
         }
@@ -213,7 +216,7 @@ impl Checker<Node> for Invariants {
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
-        let servers = self.servers.len();
+        let clients = &self.client_names;
         let Some(log) = self.servers.get_mut(node.index()) else { return };
         let mut writers = Vec::new();
         for (&client, operations) in log.operations.iter() {
@@ -228,7 +231,7 @@ impl Checker<Node> for Invariants {
             }
         }
         if let Some(id) = writers.into_iter().find(|&id| log.update(id, |it| it.is_lost())) {
-            log.lost.push(lost_effect(id, node, servers));
+            log.lost.push(lost_effect(id, node, clients));
         }
     }
 

@@ -66,6 +66,8 @@ impl Protocol for Rpc {
     type Machine = Counter;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["tip"], "encoding", &["protobuf"])];
     const NAMES: Names = Names::aliases(&["remote-procedure-call"]);
 
     hooks! {

@@ -70,6 +70,8 @@ impl Protocol for Shards {
     type Machine = KeyValue;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] =
+        &[Prerequisite::on_choice(&["virtual-nodes"], "placement", &["ring"])];
     const NAMES: Names =
         Names::aliases(&["sharding", "partitioning", "consistent-hashing", "rebalancing"]).modes(
             &[

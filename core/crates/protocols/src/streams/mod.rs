@@ -79,6 +79,10 @@ impl Protocol for Streams {
     type Machine = Intake;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[
+        Prerequisite::on_choice(&["flush-interval"], "forward", &["partials"]),
+        Prerequisite::on_choice(&["out-of-orderness"], "watermarks", &["bounded", "capped"]),
+    ];
     const NAMES: Names =
         Names::aliases(&["stream-processing", "event-time", "watermarks", "windowing", "dataflow"])
             .related(&[

@@ -88,6 +88,11 @@ impl Protocol for Transactions {
     type Machine = request::Database;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const PREREQUISITES: &'static [Prerequisite] = &[Prerequisite::on_choice(
+        &["deadlock-timeout"],
+        "deadlock",
+        &["central", "probes", "timeout"],
+    )];
     const NAMES: Names = Names::aliases(&[
         "transaction",
         "isolation",

@@ -23,7 +23,7 @@ use crate::design::{Change, Roster};
 use crate::draw::StableHasher;
 use crate::evidence::Finding;
 use crate::language::{Action, Adversary, Range};
-use crate::process::NodeId;
+use crate::process::{ClientNames, NodeId};
 use crate::trace::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -104,6 +104,7 @@ pub struct Kernel {
     pub(crate) has_unlogged_faults: bool,
     /// Every command and parameter change so far: its index in the declaration, and its arguments.
     pub orders: Vec<(u8, Rc<[u64]>)>,
+    client_names: ClientNames,
     /// The design, if the run has one.
     pub(crate) roster: Option<Rc<Roster>>,
     /// Every change to the design so far, with its time.
@@ -133,6 +134,7 @@ impl Kernel {
             now_us: 0,
             traffic: Traffic::default(),
             queue: Queue::new(links.laws.latency.0.high),
+            client_names: names::of_clients(&nodes),
             nodes,
             servers,
             services: 0,

@@ -1,15 +1,25 @@
 //! The names of the nodes. In a user's [design](crate::design) they are the author's, and some stand
 //! for several nodes. The design's settings at each time are here too.
 
-use super::Kernel;
+use super::{Kernel, Node};
 use crate::design::{Design, Roster};
 use crate::language::{Name, NodeName};
-use crate::process::NodeId;
+use crate::process::{ClientNames, NodeId, Role};
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
+pub(super) fn of_clients(nodes: &[Node]) -> ClientNames {
+    let first = nodes.iter().take_while(|node| node.role != Role::Client).count();
+    ClientNames::new(first as u16, nodes[first..].iter().map(|node| node.name).collect())
+}
+
 impl Kernel {
+    /// The clients' names, for a checker that needs them where it has no kernel.
+    pub fn client_names(&self) -> &ClientNames {
+        &self.client_names
+    }
+
     /// Makes this the kernel of a design. Call it before the first step.
     pub fn set_roster(&mut self, roster: Rc<Roster>) {
         self.links.has_regions = roster.instances().iter().any(|it| it.region.is_some());

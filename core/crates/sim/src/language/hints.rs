@@ -28,7 +28,8 @@ const STATEMENT_GUESSES: &[(&[&str], &str)] = &[
 const ACTION_GUESSES: &[(&[&str], &str)] = &[
     (&["stop", "fail", "down", "shutdown"], "crash n3"),
     (&["start", "recover", "reboot", "revive"], "restart n3"),
-    (&["isolate", "split", "disconnect"], "partition n1 | n2 n3"),
+    (&["isolate"], "partition n1 | all"),
+    (&["split", "disconnect"], "partition n1 | n2 n3"),
     (&["byzantine"], "traitor n3 lies"),
     (&["reconnect"], "heal"),
     (&["skew"], "step n2 by 5s"),
@@ -202,6 +203,10 @@ fn action(word: &str, usual: &str, declaration: &Declaration) -> Option<String> 
         .or_else(|| {
             is_parameter(word, declaration)
                 .then(|| format!("{word} is a parameter. Write: set {word} VALUE"))
+        })
+        .or_else(|| {
+            let has_leader = declaration.states.iter().any(|it| it.family == Family::Leads);
+            (word == "isolate" && has_leader).then(|| "Did you mean: partition leader | all".into())
         })
         .or_else(|| guessed(ACTION_GUESSES, word));
     if own.is_some() || nearest(word, &words::keywords(ACTIONS)).is_some() {

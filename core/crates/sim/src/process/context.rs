@@ -1,7 +1,7 @@
 //! A handler's only access to the world outside its process.
 
 use super::host::Host;
-use super::{Effect, EffectOf, Mark, NodeId, Process, RequestId, Role, WriteId};
+use super::{ClientNames, Effect, EffectOf, Mark, NodeId, Process, RequestId, Role, WriteId};
 use crate::draw::between;
 use crate::measure::{Meter, Observation};
 use alloc::vec::Vec;
@@ -22,13 +22,23 @@ pub struct Context<'a, P: Process> {
     pub(crate) recovered: Option<&'a mut super::Recovered>,
     /// While a world boots the process: the run's seed.
     pub(crate) seed: u64,
+    /// While a world boots the process: the names of its clients.
+    pub(crate) client_names: Option<&'a ClientNames>,
 }
 
 /// # The node and its cluster
 impl<'a, P: Process> Context<'a, P> {
     #[doc(hidden)]
     pub fn new(host: &'a mut Host, effects: &'a mut Vec<EffectOf<P>>) -> Self {
-        Context { host, effects, records: None, meter: None, recovered: None, seed: 0 }
+        Context {
+            host,
+            effects,
+            records: None,
+            meter: None,
+            recovered: None,
+            seed: 0,
+            client_names: None,
+        }
     }
 
     /// This node's ID.
@@ -60,6 +70,12 @@ impl<'a, P: Process> Context<'a, P> {
     /// This client's index among the clients, from 0. It is also 0 on a server or a service.
     pub fn client_index(&self) -> u16 {
         self.host.id.0.saturating_sub(self.host.servers + self.host.services)
+    }
+
+    /// What the scenario calls its clients. Only [`Process::boot`] is told, so keep the result.
+    pub fn client_names(&self) -> ClientNames {
+        let numbered = || ClientNames::new(self.host.servers + self.host.services, [].into());
+        self.client_names.cloned().unwrap_or_else(numbered)
     }
 }
 

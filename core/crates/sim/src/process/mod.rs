@@ -3,6 +3,7 @@
 //! Start with [`Process`], which explains the programming model. A process acts through its
 //! [`Context`], which records each action as an [`Effect`].
 
+mod client_names;
 mod context;
 mod effect;
 pub(crate) mod host;
@@ -11,6 +12,7 @@ mod io;
 mod recovery;
 
 pub use crate::released::process::*;
+pub use client_names::ClientNames;
 pub use context::Context;
 pub use effect::{Effect, EffectOf, Mark};
 pub use happens_before_primitives::node::NodeId;

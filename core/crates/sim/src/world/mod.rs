@@ -21,6 +21,7 @@ mod model;
 mod no_reply;
 mod past;
 mod plan;
+mod prerequisite;
 mod processes;
 mod protocol;
 mod random_runs;
@@ -57,6 +58,7 @@ pub use jobs::{HistoryStatus, NodeInspection};
 pub use location::{Location, Transit};
 pub use no_reply::NoReply;
 pub use plan::{MessageFault, Plan, TimedAction, Trigger, Workload, raised_by};
+pub use prerequisite::Prerequisite;
 pub use processes::{ANSWER_BYTES_MAX, Activity, Guard, NodeSnapshot, Processes};
 pub use protocol::{MachineOf, Protocol, Registered, Setup, role_at};
 pub use random_runs::{HangingDisk, Pace, RandomRuns};
@@ -101,6 +103,7 @@ pub struct World {
     triggers: (u64, u32),
     /// One for each of [`Kernel::orders`].
     commands: Vec<Command>,
+    overruled: Vec<settings::Overruled>,
     /// For each node that is down, whether its machine is too. Otherwise it refuses connections.
     is_powered_off: Vec<bool>,
     ending: verdicts::Ending,
@@ -144,6 +147,7 @@ impl World {
             evidence: Vec::new(),
             triggers: (0, 0),
             commands: Vec::new(),
+            overruled: Vec::new(),
             is_powered_off: alloc::vec![false; nodes],
             ending: verdicts::Ending::NEVER,
             losses: losses::Losses::NONE,
@@ -192,6 +196,7 @@ impl World {
             evidence: self.evidence.clone(),
             triggers: self.triggers,
             commands: self.commands.clone(),
+            overruled: self.overruled.clone(),
             is_powered_off: self.is_powered_off.clone(),
             ending: self.ending.clone(),
             losses: self.losses.clone(),

@@ -153,7 +153,7 @@ pub struct Setup {
 /// |---|---|
 /// | Judge invariants | [`judgement`](Self::judgement), [`conclude`](Self::conclude) |
 /// | Support more of the scenario language | [`NAMES`](Self::NAMES), [`starting_log`](Self::starting_log), [`election_timer`](Self::election_timer), [`connection_refused`](Self::connection_refused) |
-/// | Warn about lines that have no effect | [`ignores_command`](Self::ignores_command), [`overrules`](Self::overrules) |
+/// | Warn about lines that have no effect | [`ignores_command`](Self::ignores_command), [`overrules`](Self::overrules), [`PREREQUISITES`](Self::PREREQUISITES) |
 /// | Use quorums other than a majority | [`suffices`](Self::suffices), [`relies_on`](Self::relies_on), [`can_commit`](Self::can_commit) |
 /// | Explain a violation or a wait | [`explain`](Self::explain), [`why_not`](Self::why_not), [`waits`](Self::waits) |
 /// | Caption a run | [`narration`](Self::narration), [`situation`](Self::situation) |
@@ -442,6 +442,9 @@ pub trait Protocol: 'static {
     }
 
     // Random scenarios
+
+    /// The parameters that do nothing without another setting.
+    const PREREQUISITES: &'static [super::Prerequisite] = &[];
 
     /// Hints for generating the protocol's random scenarios. Without them it gets generic ones.
     const RANDOM_RUNS: Option<&'static RandomRuns> = None;

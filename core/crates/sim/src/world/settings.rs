@@ -53,6 +53,16 @@ impl Settings {
     }
 }
 
+/// What [`Protocol::overrules`](super::Protocol::overrules) said while a line's value was in force.
+#[derive(Clone, Copy)]
+pub(super) struct Overruled {
+    /// The action that set the value, or `None` for the value at the start.
+    line: Option<LineId>,
+    node: Option<NodeId>,
+    parameter: usize,
+    used: Option<(u64, &'static str)>,
+}
+
 /// Among [`Kernel::orders`], a change to the design. No declaration lists it.
 const DESIGN_CHANGE: u8 = u8::MAX;
 
@@ -87,9 +97,49 @@ impl World {
         let (command, parameter) = command.zip(parameter).ok_or(NOBODY)?;
         let node = node.map(|name| self.kernel.find(&name.into()).ok_or(NOBODY)).transpose()?;
         let (low, high) = value.numbers(&declaration.parameters[parameter]);
+        self.note_overruled(None, node, parameter);
         self.members.set_parameter(node, parameter, (low, high));
+        self.note_overruled(Some(line), node, parameter);
         self.reconfigure(node, (command as u8, Rc::new([low, high])), line);
         Ok(())
+    }
+
+    /// The value that the protocol has used in place of a line's, and why. `line` is an action that
+    /// sets the parameter with this index, or `None` for its value at the start.
+    #[doc(hidden)]
+    pub fn overruled(
+        &self,
+        line: Option<(LineClass, u32)>,
+        node: Option<NodeId>,
+        parameter: usize,
+    ) -> Option<(u64, &'static str)> {
+        let noted = self.noted(line, node, parameter).map(|it| it.used);
+        noted.unwrap_or_else(|| {
+            let is_replaced = line.is_some() || self.noted(None, None, parameter).is_some();
+            self.overruled_now(node, parameter).filter(|_| !is_replaced)
+        })
+    }
+
+    fn overruled_now(&self, node: Option<NodeId>, parameter: usize) -> Option<(u64, &'static str)> {
+        let name = self.members.declaration().parameters[parameter].name;
+        self.members.overrules(node, self.kernel.servers, name)
+    }
+
+    fn noted(
+        &self,
+        line: Option<LineId>,
+        node: Option<NodeId>,
+        parameter: usize,
+    ) -> Option<&Overruled> {
+        self.overruled.iter().find(|it| (it.line, it.node, it.parameter) == (line, node, parameter))
+    }
+
+    fn note_overruled(&mut self, line: Option<LineId>, node: Option<NodeId>, parameter: usize) {
+        let used = self.overruled_now(node, parameter);
+        // An action whose value is used needs no entry, so a run has few of them.
+        if (line.is_none() || used.is_some()) && self.noted(line, node, parameter).is_none() {
+            self.overruled.push(Overruled { line, node, parameter, used });
+        }
     }
 
     /// Hands the new configuration to one node or to all, unless they are down.

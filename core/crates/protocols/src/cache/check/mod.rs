@@ -168,15 +168,16 @@ impl Invariants {
         client: NodeId,
         key: &Text,
         config: &Config,
-        now_us: u64,
+        kernel: &Kernel,
     ) -> Option<Finding> {
+        let now_us = kernel.now_us;
         self.examined.note(Invariant::OneFill.index());
         let earlier = self.fills.insert((cache, key.clone()), (client, now_us + config.lease_us));
         let (filler, _) = earlier.filter(|&(_, ends_us)| now_us < ends_us)?;
-        let [client, filler] = [client, filler].map(|id| id.0 - self.caches);
+        let [client, filler] = [client, filler].map(|id| kernel.name_of(id));
         let cache_name = server_name(cache);
         let statement = format!(
-            "{cache_name} let c{client} fetch {key} while a fill by c{filler} was still open."
+            "{cache_name} let {client} fetch {key} while a fill by {filler} was still open."
         );
         Some(Invariant::OneFill.finding(cache, statement).key(key))
     }
@@ -229,7 +230,7 @@ impl Checker<Node> for Invariants {
                     self.note_read(key);
                     found.extend(self.check_kept(node, key, self.stored_version(key)));
                     if config.writes == Writes::LookAside {
-                        found.extend(self.check_fill(node, *to, key, config, now_us));
+                        found.extend(self.check_fill(node, *to, key, config, kernel));
                     }
                 }
                 Message::Wait { .. } if config.writes == Writes::LookAside => {

@@ -111,7 +111,8 @@ impl Invariants {
             gateway.waiting_since_us().map(|(first, last)| true_us(first)..=true_us(last));
     }
 
-    fn check_pass(&mut self, client: u16, waited_us: u64, now_us: u64) -> Option<String> {
+    fn check_pass(&mut self, client: u16, waited_us: u64, kernel: &Kernel) -> Option<String> {
+        let now_us = kernel.now_us;
         let arrived_us = now_us.saturating_sub(waited_us);
         if arrived_us < self.in_force_us {
             return None;
@@ -125,9 +126,9 @@ impl Invariants {
         (span.excess(per_second, now_us) > secs(burst)).then(|| {
             let (count, span_us) = (span.count, now_us - span.since_us);
             let allowed = burst + span_us * per_second / secs(1);
-            let (client, span) = (client + 1, rounded(span_us));
+            let (client, span) = (kernel.client_names().at(client), rounded(span_us));
             format!(
-                "{count} of c{client}'s requests passed in {span}, but its limit allows {allowed}."
+                "{count} of {client}'s requests passed in {span}, but its limit allows {allowed}."
             )
         })
     }
@@ -137,8 +138,9 @@ impl Invariants {
         client: u16,
         is_allowed: bool,
         per_second: u64,
-        now_us: u64,
+        kernel: &Kernel,
     ) -> Option<String> {
+        let now_us = kernel.now_us;
         let is_judged = now_us >= self.excused_until_us && !self.has_mixed_quotas;
         self.examined.add(Invariant::NoFalseRefusal.index(), is_judged.into());
         let account = &mut self.accounts[usize::from(client)];
@@ -148,8 +150,8 @@ impl Invariants {
             account.granted = Some(Passes { count: span.count + 1, ..span });
         }
         (!is_allowed && lead.is_none() && is_judged).then(|| {
-            let client = client + 1;
-            format!("c{client} was refused, although it is getting less than its {per_second} per second.")
+            let client = kernel.client_names().at(client);
+            format!("{client} was refused, although it is getting less than its {per_second} per second.")
         })
     }
 
@@ -170,11 +172,11 @@ impl Invariants {
                 Message::Forward { request, waited_us } => {
                     self.forwarded.add(now_us);
                     self.accounts[usize::from(request.client)].passed += 1;
-                    let excess = self.check_pass(request.client, waited_us, now_us);
+                    let excess = self.check_pass(request.client, waited_us, kernel);
                     found.extend(excess.map(|it| {
                         Invariant::Limit
                             .finding(node, it)
-                            .key(format_args!("c{}", request.client + 1))
+                            .key(kernel.client_names().at(request.client))
                     }));
                     (request.client, true)
                 }
@@ -192,9 +194,11 @@ impl Invariants {
             };
             if is_decider {
                 let refusal =
-                    self.check_decision(client, is_allowed, config.quota.per_second, now_us);
+                    self.check_decision(client, is_allowed, config.quota.per_second, kernel);
                 found.extend(refusal.map(|it| {
-                    Invariant::NoFalseRefusal.finding(node, it).key(format_args!("c{}", client + 1))
+                    Invariant::NoFalseRefusal
+                        .finding(node, it)
+                        .key(kernel.client_names().at(client))
                 }));
             }
         }

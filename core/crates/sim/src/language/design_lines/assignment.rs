@@ -81,6 +81,14 @@ impl Assignment {
         Ok(it)
     }
 
+    /// The design with this setting, if it applies to that one.
+    #[doc(hidden)]
+    pub fn applied_to(&self, design: &Design) -> Option<Design> {
+        let mut changed = design.clone();
+        self.change_in(design)?.apply(&mut changed);
+        Some(changed)
+    }
+
     /// The change that it makes to a design, if it applies to that one.
     pub(crate) fn change_in(&self, design: &Design) -> Option<Change> {
         self.resolve(design).ok()

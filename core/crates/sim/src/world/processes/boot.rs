@@ -31,6 +31,7 @@ impl<P: Protocol> Processes<P> {
         let RuntimeNode { host, recovered, .. } = &mut runtime.nodes[id.index()];
         let cx = &mut kernel.context(host, &mut node.effects, &mut runtime.meter);
         (cx.recovered, cx.seed) = (Some(recovered), kernel.seed);
+        cx.client_names = Some(kernel.client_names());
         let config = node.config.as_ref().unwrap_or(&self.config);
         let mut disk = DiskReader::new(&node.records, &kernel.node(id).disk, is_torn);
         let (mut result, mut panic) = (Ok(()), None);
@@ -63,7 +64,8 @@ impl<P: Protocol> Processes<P> {
     ) -> Result<P::Process, BootError> {
         let records = &self.nodes[id.index()].records;
         let (mut host, mut effects) = (dry_host(kernel, id, records.len()), Vec::new());
-        let cx = &mut Context { seed: kernel.seed, ..Context::new(&mut host, &mut effects) };
+        let cx = &mut Context::new(&mut host, &mut effects);
+        (cx.seed, cx.client_names) = (kernel.seed, Some(kernel.client_names()));
         let disk = &mut DiskReader::new(records, &kernel.node(id).disk, false);
         boot_process(self.runtime.guard, cx, self.config_of(id), disk)
             .unwrap_or(Err(BootError("the process panics when it reads this disk")))
