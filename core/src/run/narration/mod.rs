@@ -67,6 +67,12 @@ impl Run {
         ordered.into_iter().map(|(_, beat)| beat).collect()
     }
 
+    /// A few sentences for the report on a finished run, if a fault keeps it from making progress or
+    /// its clients have had no answer for long. A design has [a diagnosis](Run::diagnose_design) instead.
+    pub fn stall(&self) -> Option<String> {
+        outcome::stall(self)
+    }
+
     /// Whether the [story](Run::story)'s narrated caption at this time is about a design's damaged data.
     pub fn narrates_damage_at(&self, time_us: u64) -> bool {
         if self.ended() && time_us == self.now_us {

@@ -6,10 +6,11 @@ use super::sentences::{QUOTE_MAX, Sentences};
 use crate::check::{Judgement, Violation};
 use crate::diagram::duration_text;
 use crate::language::{listed, shorten};
+use crate::measure::Measure;
 use crate::run::{Run, seconds};
 use crate::view::Status;
-use crate::world::jobs::{Explanations, Operations};
-use crate::world::{Question, Reason, Situation, World};
+use crate::world::jobs::{Explanations, Operations, Pictures};
+use crate::world::{Operation, Question, Reason, Situation, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -29,16 +30,72 @@ pub(super) fn closing(run: &Run) -> Sentences {
     if let Some(found) = run.diagnose_design(Period::Recent) {
         return of_damage(&found, "In the end").unwrap_or((found.sentence, found.evidence));
     }
+    sentences(&final_situation(run).0)
+}
+
+/// See [`Run::stall`].
+pub(super) fn stall(run: &Run) -> Option<String> {
+    if run.declaration().runs_designs() {
+        return None;
+    }
+    let (situation, is_silent) = final_situation(run);
+    // An operation may wait by design, as for a lock, so silence alone is not called being stuck.
+    let how = match (situation.is_stuck, is_silent) {
+        (true, _) => "stuck",
+        (_, true) => "with unanswered operations",
+        _ if is_serving_nothing(run) => "with no request succeeding",
+        _ => return None,
+    };
+    let (text, under) = sentences(&situation);
+    Some(format!("The run ends {how}. {text} {under}").trim_end().into())
+}
+
+/// Whether there was generated load in the last second and the one before it, and none of it succeeded.
+fn is_serving_nothing(run: &Run) -> bool {
+    let Some(meter) = run.world().members.meter() else { return false };
+    let earlier = meter.sampled(Measure::Load, run.time_us().saturating_sub(OVERDUE_US));
+    let [load, goodput] = [Measure::Load, Measure::Goodput].map(|it| meter.read(it, run.time_us()));
+    earlier > Some(0) && load > Some(0) && goodput == Some(0)
+}
+
+/// How things stand at the cursor, and whether that begins with the clients' [`silence`].
+fn final_situation(run: &Run) -> (Situation, bool) {
     let situation = match situation(run.world(), run.time_us()) {
         Some(situation) => situation.and(given_up(run)),
         None => with_outages(unanswered(run), run.world()),
     };
     // Whatever makes a run stuck is also the reason for its waits and its undecided checks.
-    let more = match situation.is_stuck {
-        true => None,
-        false => overdue(run, &situation).or_else(|| undecided(run, &situation)),
+    if situation.is_stuck {
+        return (situation, false);
+    }
+    let more = overdue(run, &situation).or_else(|| undecided(run, &situation));
+    let mut situation = situation.and(more);
+    let Some(silence) = silence(run) else { return (situation, false) };
+    situation.details.insert(0, core::mem::replace(&mut situation.summary, silence));
+    (situation, true)
+}
+
+/// Says since when nothing has been answered, if an operation from after that time has waited for
+/// long or has been given up.
+fn silence(run: &Run) -> Option<String> {
+    let (world, now_us) = (run.world(), run.time_us());
+    let history = world.members.history();
+    let answered_us = history.iter().filter_map(|it| it.returned_us).max();
+    let has_waited = |it: &Operation| {
+        let is_awaited = || world.kernel.node(it.id.client).ready() && run.is_awaited(it);
+        it.returned_us.is_none()
+            && it.invoked_us.max(answered_us.unwrap_or(0)) < overdue_before_us(now_us)
+            && if it.given_up { answered_us <= Some(it.invoked_us) } else { is_awaited() }
     };
-    sentences(&situation.and(more))
+    history.iter().any(has_waited).then(|| match answered_us {
+        Some(time_us) => format!("no operation has been answered since {}", seconds(time_us)),
+        None => "no operation has been answered".into(),
+    })
+}
+
+/// An open operation that began before this time is not merely in flight.
+fn overdue_before_us(now_us: u64) -> u64 {
+    now_us - OVERDUE_US.min(now_us / 4)
 }
 
 /// What has gone wrong, and when.
@@ -103,7 +160,7 @@ fn given_up(run: &Run) -> Option<String> {
 /// The oldest operation that is not merely in flight, and why it has no answer.
 fn overdue(run: &Run, situation: &Situation) -> Option<String> {
     let (world, now_us) = (run.world(), run.time_us());
-    let latest_us = now_us - OVERDUE_US.min(now_us / 4);
+    let latest_us = overdue_before_us(now_us);
     let old = world.members.history().iter().take_while(|it| it.invoked_us < latest_us);
     let operation = old
         .filter(|it| it.returned_us.is_none() && !it.given_up)

@@ -220,3 +220,32 @@ fn many_runs_that_are_called_stuck_make_no_progress() {
     let (claims, wrong) = stuck_claims(3..60);
     assert!(wrong.is_empty(), "of {claims} claims:\n{}", wrong.join("\n\n"));
 }
+
+/// The clients are cut off from everything, so nothing that they ask from then on can be answered.
+#[test]
+fn a_run_whose_clients_get_no_more_answers_ends_by_saying_so() {
+    let mut silent = 0;
+    for (protocol, seed) in protocols().flat_map(|it| [(it, 0), (it, 1)]) {
+        let (text, at_us) = with_lasting_faults(protocol, seed);
+        let names = run_of(&text).names().to_vec();
+        let (clients, others): (Vec<String>, _) =
+            names.into_iter().partition(|it| it.starts_with('c'));
+        if clients.is_empty() {
+            continue;
+        }
+        let cut =
+            format!("at {}us partition {} | {}", at_us + 1, clients.join(" "), others.join(" "));
+        let mut run = run_of(&format!("{text}\n{cut}"));
+        run.finish();
+        let (history, half_us) = (run.world().members.history(), run.time_us() / 2);
+        let has_asked = history.iter().any(|it| it.invoked_us < half_us && run.is_awaited(it));
+        if has_asked && history.iter().all(|it| it.returned_us < Some(half_us)) {
+            silent += 1;
+            let stall = run.stall().unwrap_or_else(|| panic!("nothing is said of\n{}", run.text()));
+            let last = run.story().pop().expect("a caption").text;
+            let is_first = last.contains(", because ") || last.starts_with("No operation has been");
+            assert!(is_first || !run.violations().is_empty(), "{last} {stall}");
+        }
+    }
+    assert!(silent >= 10, "only {silent} runs");
+}
