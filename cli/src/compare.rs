@@ -6,8 +6,11 @@ use crate::input;
 use crate::output::{counted, out};
 use crate::partition;
 use crate::play::{self, print_json};
+use crate::protocol_names;
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
+use happens_before::catalogue::{self, Entry};
+use happens_before::declare::Declaration;
 use happens_before::design::answers::Source;
 use happens_before::explore::{Column, side_by_side};
 use happens_before::language::set_seed;
@@ -30,8 +33,8 @@ pub struct Arguments {
     /// A scenario file, the name of a built-in scenario, or - for standard input.
     file: PathBuf,
     /// If FILE is a design, a second design to compare it with, as in `design compare`.
-    #[arg(conflicts_with_all = ["protocols", "seeds"])]
-    other: Option<PathBuf>,
+    #[arg(conflicts_with = "protocols")]
+    other: Vec<PathBuf>,
     /// Comma-separated protocols to compare [default: raft,multipaxos,primary-backup]
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     protocols: Vec<String>,
@@ -53,8 +56,22 @@ struct Summary {
 
 /// Plays the scenario under each protocol, and fails if any run violates a check.
 pub fn run(arguments: &Arguments) -> Status {
-    if let Some(other) = &arguments.other {
-        return design::compare(&arguments.file, other, &Options::with_json(arguments.json));
+    if let Some(line) = meant_command(arguments) {
+        eprintln!(
+            "error: compare plays one scenario under several protocols, which --protocols names. \
+             For example: happens-before compare {line}"
+        );
+        return Status::Unreadable;
+    }
+    match (&arguments.other[..], arguments.seeds) {
+        ([], _) => {}
+        ([other], None) => {
+            return design::compare(&arguments.file, other, &Options::with_json(arguments.json));
+        }
+        _ => {
+            eprintln!("error: designs are compared two at a time, and without --seeds.");
+            return Status::Unreadable;
+        }
     }
     let text = match input::read_playable(&arguments.file) {
         Ok(text) => text,
@@ -105,6 +122,31 @@ pub fn run(arguments: &Arguments) -> Status {
     }
     out!("{}{}", table(&columns), partition::table(&partition));
     status
+}
+
+/// The arguments to use, if protocols were given in place of files.
+fn meant_command(Arguments { file, other, .. }: &Arguments) -> Option<String> {
+    let first = protocol_names::meant_by(file);
+    // Some scenarios have their protocol's name.
+    let is_design = |it: &PathBuf| {
+        it.is_file()
+            || it.to_str().and_then(catalogue::find).is_some_and(|it| Source::new(it.text).is_ok())
+    };
+    let named = |it: &PathBuf| protocol_names::named(it.to_str().filter(|_| !is_design(it))?);
+    let others: Vec<&Declaration> = other.iter().map(named).collect::<Option<_>>()?;
+    others.first()?;
+    let names: Vec<&str> = first.iter().chain(&others).map(|it| it.name).collect();
+    let fits = |entry: &&Entry| {
+        Run::new(entry.text).is_ok_and(|run| names.iter().all(|name| run.switched(name).is_ok()))
+    };
+    let scenario = match first {
+        Some(protocol) => {
+            let example = protocol_names::scenarios(protocol).into_iter().find(fits);
+            example.map_or("FILE", |it| it.name).to_string()
+        }
+        None => file.display().to_string(),
+    };
+    Some(format!("{scenario} --protocols {}", names.join(",")))
 }
 
 /// The first limit that a run under this protocol reaches. A column only counts such runs, so they

@@ -154,12 +154,18 @@ pub fn run(file: &Path, check: Option<&str>, limits: &Limits) -> Status {
         Ok(search) => search,
         Err(why) => return refuse(&why, &text, file, check.unwrap_or_default()),
     };
+    let most = limits.bounds().states;
+    search.advance(TELL_EVERY);
+    if *search.outcome() == Outcome::Searching {
+        eprintln!(
+            "This search tries every order of events, and stops after {most} states (--states). It \
+             keeps them all in memory. To try random runs instead, add --seeds 0..1000."
+        );
+    }
     while *search.outcome() == Outcome::Searching {
-        search.advance(TELL_EVERY);
         let Count { states, waiting, depth, .. } = search.count();
-        if *search.outcome() == Outcome::Searching {
-            eprintln!("{states} states, {waiting} queued, depth {depth}");
-        }
+        eprintln!("{states} of at most {most} states, {waiting} queued, depth {depth}");
+        search.advance(TELL_EVERY);
     }
     let small = match search.outcome() {
         Outcome::Violated(way) => counterexample_text(&text, from_us, way),

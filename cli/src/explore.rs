@@ -8,6 +8,7 @@ use crate::input;
 use crate::output::{counted, out, warn_ignored};
 use crate::play;
 use crate::progress::Progress;
+use crate::protocol_names;
 use crate::seeds::{Seeds, Source, Wanted, seeds};
 use crate::shrink::{shrink, shrink_line};
 use crate::status::Status;
@@ -17,6 +18,7 @@ use happens_before::language::check_called;
 use happens_before::run::{Run, Verdict, why_switched_off};
 use happens_before_test::{link, link_note, parallel};
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::sync::Mutex;
 
 /// The arguments of `explore`.
@@ -56,7 +58,15 @@ struct Undecided(Option<String>);
 /// Finds a failure, shrinks it and prints the scenario. Everything else goes to standard error.
 pub fn run(arguments: &Arguments) -> Status {
     let wanted = &arguments.wanted;
-    if let (Some(file), None, None) = (&wanted.file, &wanted.chaos, arguments.seeds) {
+    // A protocol's name asks for random scenarios, unless there are bounds for an exhaustive search.
+    let is_scenario = |file: &&PathBuf| {
+        protocol_names::meant_by(file).is_none() || arguments.bounds.differ_from_defaults()
+    };
+    let file = wanted.file.as_ref().filter(is_scenario);
+    if let (Some(file), None, None) = (file, &wanted.chaos, arguments.seeds) {
+        if let Err(status) = wanted.refuse_flags_of_random_runs() {
+            return status;
+        }
         if arguments.threads.is_some() {
             warn_ignored("--threads", "only a random search (--seeds or --chaos) uses threads");
         }

@@ -5,10 +5,11 @@ use crate::output::out;
 use crate::play;
 use crate::render::time_of;
 use crate::status::Status;
-use happens_before::export::{SHIVIZ_BYTES_MAX, jepsen, mermaid, shiviz_within};
+use happens_before::export::{SHIVIZ_BYTES_MAX, mermaid, shiviz_within};
 use happens_before::recorded::record;
 use happens_before::run::{EVENTS_MAX, Run, seconds};
 use happens_before::stamps::Stamps;
+use happens_before_maelstrom::edn::jepsen;
 use std::path::PathBuf;
 
 /// How many vector clock entries one output may have: about 250 MB of ShiViz log.

@@ -1,6 +1,7 @@
 //! Text files: reads UTF-8 and UTF-16 up to a size limit, and rewrites a file in the encoding that
 //! it had.
 
+use happens_before_histories::archive_kind;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
@@ -85,6 +86,9 @@ impl TextFile {
             limit.check(file.metadata()?.len().try_into().unwrap_or(usize::MAX))?;
             limit.read(file)?
         };
+        if let Some(archive) = archive_kind(&bytes) {
+            return Err(io::Error::other(format!("it is {archive}; unpack it first")));
+        }
         // Without a byte order mark, UTF-16 shows in the zero bytes of its first characters.
         let encoding = match bytes[..] {
             [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => {

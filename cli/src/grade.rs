@@ -14,7 +14,7 @@ const SCRIPT: &str = "grade.mjs";
 /// Whose work to grade, and how to report it.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A folder with the .json files that learners have exported from the course.
+    /// A folder with the files that learners have exported from the course. Subfolders are read too.
     folder: PathBuf,
     /// What each learner gets a row for.
     #[arg(long, value_enum, default_value_t = Table::Lesson)]

@@ -3,6 +3,7 @@
 use crate::file::{Limit, TextFile, is_standard};
 use crate::guests;
 use crate::kinds::Kind;
+use crate::protocol_names;
 use crate::status::Status;
 use happens_before::catalogue;
 use happens_before::declare::{Declaration, Mode};
@@ -14,7 +15,6 @@ use happens_before::recorded::FORMAT;
 use happens_before::run::Run;
 use happens_before_maelstrom::{DECLARATIONS, VOCABULARIES};
 use std::collections::BTreeSet;
-use std::io::Write;
 use std::path::Path;
 
 /// The most errors printed for one file. More than this usually means that it is the wrong file.
@@ -23,7 +23,12 @@ const COMPLAINTS_MAX: usize = 20;
 /// A file, or standard input. Prints an error if it cannot be read.
 pub fn open(path: &Path, limit: Limit) -> Option<TextFile> {
     let file = TextFile::open(path, limit);
-    file.map_err(|why| eprintln!("error: cannot read {}: {why}", path.display())).ok()
+    file.map_err(|why| complain_of_file(path, &why)).ok()
+}
+
+/// Says that a file cannot be read.
+pub fn complain_of_file(path: &Path, why: &std::io::Error) {
+    eprintln!("error: cannot read {}: {why}{}", path.display(), protocol_names::hint_for(path));
 }
 
 /// The decoded content of any file, with its line endings as they are.
@@ -39,6 +44,9 @@ pub fn read_scenario(path: &Path) -> Option<String> {
     {
         if let Some(entry) = catalogue::find(name) {
             return Some(entry.text.to_string());
+        } else if let Some(protocol) = protocol_names::meant_by(path) {
+            protocol_names::complain(name, protocol);
+            return None;
         } else if !path.exists() {
             let hint = crate::catalogue::suggestion(name);
             eprintln!("error: there is no file and no built-in scenario called “{name}”. {hint}");
@@ -55,7 +63,7 @@ pub fn read_scenario(path: &Path) -> Option<String> {
         kind.complain(path, "plays scenarios");
         return None;
     }
-    text.map_err(|why| eprintln!("error: cannot read {}: {why}", path.display())).ok()
+    text.map_err(|why| complain_of_file(path, &why)).ok()
 }
 
 /// Replaces the content of a file. Prints an error if that fails.
@@ -91,8 +99,7 @@ pub fn complain(wrong: &[Diagnostic], text: &str, file_name: &str) {
     if let Some(more) = wrong.len().checked_sub(COMPLAINTS_MAX).filter(|more| *more > 0) {
         said += &format!("error: {more} more are not shown.\n");
     }
-    // Unlike `eprint!`, this does not panic if standard error has been closed.
-    let _ = std::io::stderr().write_all(said.as_bytes());
+    eprintln!("{}", said.strip_suffix('\n').unwrap_or(&said));
 }
 
 /// The declaration of a scenario's protocol, or `None` if the scenario does not parse.
@@ -121,6 +128,8 @@ pub fn complain_of_protocol(name: &str) {
             "error: {name} is the protocol {protocol} with “set {parameter} {value}”. Name \
              {protocol} here, or write “protocol {name}” in a scenario file."
         );
+    } else if let Some(declaration) = catalogue::find(name).and_then(|it| declaration_of(it.text)) {
+        eprintln!("error: {name} is a scenario. Its protocol is {}.", declaration.name);
     } else {
         eprintln!("error: unknown protocol “{name}”. {}", suggest_protocol(name, VOCABULARIES));
     }

@@ -40,7 +40,8 @@ impl Kind {
         match path.extension()?.to_str()?.to_ascii_lowercase().as_str() {
             "hb" => Some(Kind::Scenario),
             "md" | "markdown" | "mdx" | "html" | "htm" => Some(Kind::Page),
-            "edn" | "gz" => Some(Kind::History),
+            "edn" => Some(Kind::History),
+            "gz" => Kind::named(&path.with_extension("")).filter(|it| *it == Kind::History),
             "wasm" => Some(Kind::Program),
             _ => None,
         }

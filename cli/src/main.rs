@@ -1,6 +1,13 @@
 //! The `happens-before` command: plays scenarios and reports whether their checks hold. Each
 //! subcommand has its own module. Verdicts come from the library, never from this crate.
 
+/// Replaces the standard macro in this crate, because that one panics if the write fails.
+macro_rules! eprintln {
+    ($($part:tt)*) => {
+        $crate::output::write_error(format_args!($($part)*))
+    };
+}
+
 mod catalogue;
 mod causal;
 mod check;
@@ -31,6 +38,7 @@ mod partition;
 mod pin;
 mod play;
 mod progress;
+mod protocol_names;
 mod quorum;
 mod reference;
 mod renamed;
@@ -45,6 +53,7 @@ mod story;
 mod sweep;
 mod tags;
 mod test;
+mod verdicts;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use status::Status;
@@ -82,7 +91,8 @@ enum Command {
     Design(design::Command),
     /// Test a protocol in every timing and failure model, and report which guarantees hold.
     Models(models::Arguments),
-    /// List the built-in scenarios, or print one. Their names can be used in place of a file.
+    /// List the built-in scenarios or those of one protocol, or print one. `run` takes their
+    /// names in place of a file.
     Catalogue(catalogue::Arguments),
     /// Check whether a recorded history is linearizable, serializable, causally consistent, ...
     Check(check::Arguments),
@@ -136,11 +146,15 @@ fn main() -> ExitCode {
             Command::Fmt(arguments) => fmt::run(&arguments),
             Command::Reference(arguments) => reference::run(&arguments),
         },
-        Err(error) => {
-            // clap returns `--help` and `--version` as errors too, but they are not failures.
-            let status = if error.use_stderr() { Status::Unreadable } else { Status::Holds };
-            error.print().map_or(Status::Unreadable, |()| status)
+        Err(error) if error.use_stderr() => {
+            eprintln!("{}", error.to_string().trim_end());
+            Status::Unreadable
+        }
+        // clap returns `--help` and `--version` as errors too, but they are not failures.
+        Err(page) => {
+            output::out!("{page}");
+            Status::Holds
         }
     };
-    status.into()
+    status.max(output::finish()).into()
 }

@@ -1,28 +1,56 @@
-//! Writes to standard output. If the reader closes the pipe, the command exits silently.
+//! Writes to standard output and standard error. A reader may stop early, as `head` does. The
+//! command then does its work in silence, so that its exit code is still the verdict.
 
+use crate::status::Status;
 use std::fmt::Arguments;
-use std::io::{ErrorKind, Write};
-use std::process::exit;
+use std::io::{self, ErrorKind, Write};
+use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Writes to standard output. Exits with 0 on a broken pipe, and with 3 on any other error.
+static IS_CLOSED: AtomicBool = AtomicBool::new(false);
+static HAS_FAILED: AtomicBool = AtomicBool::new(false);
+
+/// Writes a line to standard error. There is nowhere to report that this fails.
+pub fn write_error(line: Arguments) {
+    let _ = io::stderr().write_all(format!("{line}\n").as_bytes());
+}
+
+/// Writes to standard output, unless an earlier write has failed.
 pub fn write(text: Arguments) {
-    if let Err(error) = std::io::stdout().lock().write_fmt(text) {
-        if error.kind() != ErrorKind::BrokenPipe {
-            eprintln!("error: cannot write: {error}");
-            exit(3);
-        }
-        exit(0);
+    if !is_closed() {
+        note(io::stdout().lock().write_fmt(text));
     }
 }
 
-/// Like `println!`, but exits instead of panicking if the write fails.
+fn note(result: io::Result<()>) {
+    let Err(error) = result else { return };
+    IS_CLOSED.store(true, Ordering::Relaxed);
+    if error.kind() != ErrorKind::BrokenPipe {
+        HAS_FAILED.store(true, Ordering::Relaxed);
+        eprintln!("error: cannot write to standard output: {error}");
+    }
+}
+
+/// Whether further output is discarded.
+pub fn is_closed() -> bool {
+    IS_CLOSED.load(Ordering::Relaxed)
+}
+
+/// Writes what is still buffered. The result is `Unreadable` if output was lost, as on a full disk.
+pub fn finish() -> Status {
+    if !is_closed() {
+        note(io::stdout().flush());
+    }
+    if HAS_FAILED.load(Ordering::Relaxed) { Status::Unreadable } else { Status::Holds }
+}
+
+/// Like `println!`, but does not panic if the write fails.
 macro_rules! out_line {
     ($($part:tt)*) => {
         $crate::output::write(format_args!("{}\n", format_args!($($part)*)))
     };
 }
 
-/// Like `print!`, but exits instead of panicking if the write fails.
+/// Like `print!`, but does not panic if the write fails.
 macro_rules! out {
     ($($part:tt)*) => {
         $crate::output::write(format_args!($($part)*))

@@ -4,6 +4,7 @@
 use crate::output::out_line;
 use crate::status::Status;
 use crate::story::Moment;
+use crate::verdicts::Unpromised;
 use happens_before::run::{
     Departure, GoalView, Measurements, Outcome, PLAY_US, Run, STEPS_PER_CALL, Stop, Verdict,
     seconds,
@@ -43,6 +44,12 @@ pub struct Report {
     /// Checks that the scenario's settings switch off.
     #[serde(serialize_with = "crate::renamed::with_former_names")]
     pub switched_off: Vec<Verdict>,
+    /// The checks in `verdicts` that a design does not promise. Only `run` fills it in.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub not_promised: Vec<Unpromised>,
+    /// Why the run makes no progress at its end. Only `run` fills it in.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stall: Option<String>,
     /// The lines that have left the protocol's fault model.
     pub beyond_model: Vec<Departure>,
     pub goals: Vec<GoalView>,
@@ -85,6 +92,8 @@ pub fn finish(run: &mut Run) -> Report {
         lost_writes: happens_before_maelstrom::lost_writes(run.world()).collect(),
         unspoken: run.pending_captions(),
         switched_off: run.switched_off(),
+        not_promised: Vec::new(),
+        stall: None,
         beyond_model: run.departures(),
         goals: run.goals(),
         measurements: Measurements::of(run),

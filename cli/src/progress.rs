@@ -1,8 +1,6 @@
 //! Prints a long command's progress on standard error. It reports by the number of runs, because
 //! the command has no clock.
 
-use std::io::Write;
-
 /// The most progress lines that one command prints.
 const TIMES: u64 = 50;
 /// The fewest runs between two progress lines.
@@ -39,8 +37,7 @@ impl Progress {
         self.failing += u64::from(fails);
         if self.done.is_multiple_of((self.all / TIMES).max(self.least)) {
             let Progress { all, done, failing, .. } = self;
-            // Keep going even if standard error has been closed.
-            let _ = writeln!(std::io::stderr(), "{done} of {all} runs, {failing} failed");
+            eprintln!("{done} of {all} runs, {failing} failed");
         }
     }
 }

@@ -7,9 +7,10 @@ use crate::output::{out, out_line, plain, warn_ignored};
 use crate::play::{self, Report};
 use crate::status::Status;
 use crate::story::{Happening, Moment, story};
+use crate::verdicts;
 use happens_before::design::Period;
 use happens_before::recorded::record;
-use happens_before::run::{Departure, EVENTS_MAX, Run, Verdict, VerdictStatus, seconds, words_of};
+use happens_before::run::{Departure, EVENTS_MAX, Run, VerdictStatus, seconds, words_of};
 use happens_before::stamps::{StampKind, Stamps};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -19,7 +20,7 @@ use std::path::{Path, PathBuf};
 /// How many role changes, replies, membership changes or exits in a row are printed one by one.
 const IN_A_ROW: usize = 20;
 
-/// How many of the latest lost writes the summary lists.
+/// How many of the latest losses of unsynced records the summary lists.
 const LOSSES_MAX: usize = 3;
 
 /// The arguments of `run`.
@@ -69,6 +70,8 @@ pub fn run(arguments: &Arguments) -> Status {
     }
     if arguments.json || arguments.stamps.is_none() {
         report.story = story(&run);
+        report.stall = run.stall();
+        report.not_promised = verdicts::unpromised(&run, &report.verdicts);
         report.why =
             run.diagnose_design(Period::Run).map(|it| format!("{} {}", it.sentence, it.evidence));
     }
@@ -148,17 +151,16 @@ fn tell(report: &Report) -> String {
     }
     let end = report.limit.as_ref().map_or("the end".into(), |limit| format!("stopped at {limit}"));
     out += &format!("{:>9}  {end}, {} events\n\n", seconds(report.ended_us), report.events);
+    if let Some(why) = &report.stall {
+        out += &format!("{why}\n\n");
+    }
     if let Some(measurements) = &report.measurements {
         out += &format!("{}\n\n", measurements.summary());
     }
     if let Some(why) = &report.why {
         out += &format!("{}\n\n", why.trim_end());
     }
-    let (checks, lines): (Vec<_>, Vec<_>) =
-        report.verdicts.iter().partition(|it| !it.formal.is_empty());
-    for verdict in checks.into_iter().chain(&report.switched_off).chain(lines) {
-        out += &judge(verdict);
-    }
+    out += &verdicts::lines(report);
     for goal in &report.goals {
         out += &match goal.reached {
             Some(at_us) => format!("{:>10}  {}, at {}\n", "reached", goal.text, seconds(at_us)),
@@ -178,9 +180,11 @@ fn tell(report: &Report) -> String {
         out += &format!("warning: line {}: {}\n", warning.line, warning.why);
     }
     out.extend(report.caveat.iter().map(|caveat| format!("warning: {caveat}\n")));
-    let latest =
-        report.lost_writes.iter().skip(report.lost_writes.len().saturating_sub(LOSSES_MAX));
-    out.extend(latest.map(|loss| format!("note: {loss}\n")));
+    // A correct program loses unsynced records too, so they matter only after a violation.
+    if report.verdicts.iter().any(|it| it.status() == VerdictStatus::Violated) {
+        let skipped = report.lost_writes.len().saturating_sub(LOSSES_MAX);
+        out.extend(report.lost_writes[skipped..].iter().map(|loss| format!("note: {loss}\n")));
+    }
     for line in &report.unspoken {
         out += &format!("note: the caption on line {line} was never shown\n");
     }
@@ -243,21 +247,4 @@ fn line_of(moment: &Moment) -> String {
         }
     };
     format!("{:>9}  {what}\n", seconds(moment.time_us))
-}
-
-fn judge(verdict: &Verdict) -> String {
-    let word = match verdict.status() {
-        VerdictStatus::Violated if verdict.expected => "expected",
-        VerdictStatus::Violated => "VIOLATED",
-        status => status.word(),
-    };
-    let formal = match verdict.formal.as_str() {
-        "" => String::new(),
-        formal => format!(" ({formal})"),
-    };
-    let detail = match verdict.reason() {
-        "" => String::new(),
-        detail => format!(": {detail}"),
-    };
-    format!("{word:>10}  {}{formal}{detail}\n", verdict.plain)
 }

@@ -2,7 +2,7 @@
 
 use crate::output::warn_ignored;
 use crate::status::Status;
-use crate::{guests, input};
+use crate::{guests, input, protocol_names};
 use happens_before::declare::Declaration;
 use happens_before::explore::{chaos_text, liveness_test, random_bugs, random_run, random_text_of};
 use happens_before::language::{Scenario, Span, parse, set_chaos, set_seed, suggest};
@@ -67,16 +67,17 @@ impl Seeds {
 /// The flags that choose what to play with each seed.
 #[derive(clap::Args)]
 pub struct Wanted {
-    /// A scenario to play with each seed. Without one, each seed generates a random scenario.
+    /// A scenario to play with each seed. Without one, or with a protocol's name, each seed generates
+    /// a random scenario.
     pub file: Option<PathBuf>,
     /// The protocol to use in random scenarios.
     #[arg(long, value_name = "NAME", default_value = RAFT, conflicts_with_all = ["file", "catalogue"])]
     pub protocol: String,
     /// Switch this bug on in every random scenario. Can be repeated.
-    #[arg(long, value_name = "NAME", conflicts_with = "file")]
+    #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
     /// Check liveness: stop the faults, heal a quorum and require progress.
-    #[arg(long, conflicts_with_all = ["file", "catalogue"])]
+    #[arg(long, conflicts_with = "catalogue")]
     pub live: bool,
     /// Play the built-in scenarios in turn, with their bugs off and chaos of varying intensity.
     #[arg(long, conflicts_with_all = ["file", "bug"])]
@@ -87,7 +88,7 @@ pub struct Wanted {
     pub any_rules: bool,
     /// Add random faults to the scenario, with the options of a `chaos` line: "intensity=5 crash
     /// partition".
-    #[arg(long, value_name = "WORDS", requires = "file", num_args = 0..=1, default_missing_value = "intensity=5")]
+    #[arg(long, value_name = "WORDS", num_args = 0..=1, default_missing_value = "intensity=5")]
     pub chaos: Option<String>,
 }
 
@@ -107,11 +108,15 @@ impl Wanted {
         self.warn_of_ignored_flags();
         match &self.file {
             None if self.catalogue => Ok(Source::Catalogue { any_rules: self.any_rules }),
+            Some(name) if self.chaos.is_none() && protocol_names::meant_by(name).is_some() => {
+                self.random(&name.to_string_lossy()).ok_or(Status::Unreadable)
+            }
             Some(file) => {
+                self.refuse_flags_of_random_runs()?;
                 let text = self.text(file, guests::relocated(input::read_playable(file)?, file));
                 text.map(Source::Text).ok_or(Status::Unreadable)
             }
-            None => self.random().ok_or(Status::Unreadable),
+            None => self.random(&self.protocol).ok_or(Status::Unreadable),
         }
     }
 
@@ -125,8 +130,21 @@ impl Wanted {
         }
     }
 
-    fn random(&self) -> Option<Source> {
-        let protocol = input::protocol(&self.protocol)?;
+    /// Prints an error if a flag needs a random scenario, and a file was given.
+    pub fn refuse_flags_of_random_runs(&self) -> Result<(), Status> {
+        let flag = match (self.bug.is_empty(), self.live) {
+            (false, _) => "--bug",
+            (_, true) => "--live",
+            _ => return Ok(()),
+        };
+        eprintln!(
+            "error: {flag} applies only to random scenarios, so it cannot be used with a file."
+        );
+        Err(Status::Unreadable)
+    }
+
+    fn random(&self, protocol: &str) -> Option<Source> {
+        let protocol = input::protocol(protocol)?;
         let known = protocol.declaration.bugs;
         for name in &self.bug {
             if !known.iter().any(|bug| bug.name == name) {

@@ -5,7 +5,7 @@ use crate::explore::threads;
 use crate::found::{Failure, Found, Notes};
 use crate::guests;
 use crate::input;
-use crate::output::{counted, out, plain, warn_ignored};
+use crate::output::{self, counted, out, plain, warn_ignored};
 use crate::play::print_json;
 use crate::progress::Progress;
 use crate::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
@@ -121,7 +121,7 @@ pub fn run(arguments: &Arguments) -> Status {
             warn_ignored(flag, "--print only prints the scenarios");
         }
         let texts = arguments.seeds.of_shard(arguments.seeds, shard).map(|seed| source.text(seed));
-        texts.for_each(|text| out!("{text}"));
+        texts.take_while(|_| !output::is_closed()).for_each(|text| out!("{text}"));
         return Status::Holds;
     }
     warn_of_expectations(&source, arguments);
@@ -396,15 +396,14 @@ fn label(name: &str) -> &str {
 
 /// What was exercised and what failed, for people.
 fn table(summary: &Summary, tally: &Tally) -> String {
+    // Generated load is not counted, so a design has none.
+    let answered = match summary.median_answered {
+        0 => String::new(),
+        count => format!(", {}", counted(count, "answered operation")),
+    };
     let mut out = format!(
-        "{} runs with seeds {}: {} steps, {} events\nmedian run: {} steps, {} answered \
-         operations\n",
-        summary.runs,
-        summary.seeds,
-        summary.steps,
-        summary.events,
-        summary.median_steps,
-        summary.median_answered
+        "{} runs with seeds {}: {} steps, {} events\nmedian run: {} steps{answered}\n",
+        summary.runs, summary.seeds, summary.steps, summary.events, summary.median_steps
     );
     for heading in HEADINGS {
         for (name, count) in tally.rows(heading) {

@@ -74,7 +74,7 @@ pub fn run(arguments: &Arguments) -> Status {
     let mut seen = BTreeSet::new();
     for path in &arguments.paths {
         if let Err(error) = collect(path, &mut files, &mut seen) {
-            eprintln!("error: cannot read {}: {error}", path.display());
+            input::complain_of_file(path, &error);
             status = Status::Unreadable;
         }
     }

@@ -13,6 +13,8 @@ mod histories;
 mod language;
 mod maelstrom;
 mod open;
+mod protocol_names;
 #[path = "../../tests/rust/released_scenarios.rs"]
 mod released_scenarios;
+mod streams;
 mod verdicts;

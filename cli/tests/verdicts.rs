@@ -30,11 +30,50 @@ fn a_check_that_examined_nothing_is_not_judged_and_fails_nothing() {
 }
 
 #[test]
-fn a_check_that_is_switched_off_names_the_setting() {
+fn checks_that_are_switched_off_are_counted_and_the_json_names_their_settings() {
     let text = "protocol broadcast\nset order causal\nend 1s\n";
     let out = call(&["run", "-"], text).out;
-    assert!(out.contains("(Total order): only checked with set order total"), "{out}");
-    assert_eq!(json(&["run", "-", "--json"], text)["switched_off"][0]["formal"], "Total order");
+    assert!(out.contains("\nnot judged  1 check that the settings switch off"), "{out}");
+    assert!(!out.contains("Total order"), "{out}");
+    let off = &json(&["run", "-", "--json"], text)["switched_off"][0];
+    assert_eq!(off["formal"], "Total order");
+    assert_eq!(off["detail"], "not judged: only checked with set order total");
+}
+
+#[test]
+fn an_error_that_a_design_does_not_promise_to_avoid_has_its_own_label() {
+    let text = "protocol system\npart u users\npart app service\npart db database\n\
+                request u edit -> app\non app edit: put db\nat 1s wipe db\nat 1s restart db\nend 2s\n";
+    let run = call(&["run", "-"], text);
+    assert_eq!(run.code, HOLDS, "{}", run.err);
+    let labelled = |label: &str| -> Vec<&str> {
+        run.out.lines().filter(|line| line.starts_with(label)).collect()
+    };
+    let [error] = labelled("data error  At 1.0")[..] else { panic!("{}", run.out) };
+    assert!(error.ends_with("does not promise “No acknowledged write is lost”."), "{error}");
+    assert_eq!(
+        labelled("not judged"),
+        ["not judged  7 checks that the design does not promise (see --json)"]
+    );
+    let report = json(&["run", "-", "--json"], text);
+    assert_eq!(report["verdicts"].as_array().map(Vec::len), Some(8));
+    assert!(report["not_promised"][0]["error"]["statement"].is_string(), "{report}");
+}
+
+#[test]
+fn a_run_that_ends_stuck_says_so() {
+    let text = "protocol raft\nclient c1 every 100ms put x\nend 4s\n";
+    assert!(!call(&["run", "-"], text).out.contains("The run ends"));
+    for (fault, why) in [
+        ("crash all", "stuck. No "),
+        ("partition c1 | all", "unanswered operations. No operation has been answered since "),
+    ] {
+        let out = call(&["run", "-"], &format!("{text}at 1s {fault}\n")).out;
+        let line = out.lines().find(|it| it.starts_with("The run ends "));
+        assert!(line.is_some_and(|it| it.contains(why)), "{out}");
+    }
+    let out = call(&["run", "-"], "protocol balancer\nclient c1\nat 1s crash all\nend 4s\n").out;
+    assert!(out.contains("\nThe run ends with no request succeeding."), "{out}");
 }
 
 #[test]

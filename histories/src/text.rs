@@ -15,10 +15,10 @@ const LINE_MAX: usize = 2_000;
 pub fn decode(bytes: Vec<u8>) -> Result<String, Unreadable> {
     limits::check_input(bytes.len())?;
     let refuse = |reason: &str| Err(Unreadable::new(1, reason));
+    if let Some(archive) = archive_kind(&bytes) {
+        return refuse(&format!("this file is {archive}; unpack it first"));
+    }
     let mut text = match bytes.as_slice() {
-        [0x1f, 0x8b, ..] | [b'P', b'K', 3, 4, ..] => {
-            return refuse("this file is compressed; unpack it first");
-        }
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => {
             return refuse("this file is in UTF-32; save it as UTF-8");
         }
@@ -38,6 +38,23 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, Unreadable> {
         text.remove(0);
     }
     Ok(text)
+}
+
+/// What kind of archive or compressed file begins with these bytes, as in "a tar archive".
+pub fn archive_kind(bytes: &[u8]) -> Option<&'static str> {
+    let has =
+        |offset: usize, magic: &[u8]| bytes.get(offset..).is_some_and(|it| it.starts_with(magic));
+    Some(match bytes {
+        [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => "a ZIP archive",
+        [0x1f, 0x8b, ..] => "compressed with gzip",
+        [b'B', b'Z', b'h', b'1'..=b'9', ..] if has(4, b"1AY&SY") => "compressed with bzip2",
+        _ if has(0, b"\xfd7zXZ\0") => "compressed with xz",
+        _ if has(0, b"\x28\xb5\x2f\xfd") => "compressed with Zstandard",
+        _ if has(0, b"7z\xbc\xaf\x27\x1c") => "a 7-Zip archive",
+        _ if has(0, b"Rar!\x1a\x07") => "a RAR archive",
+        _ if has(257, b"ustar\0") || has(257, b"ustar  \0") => "a tar archive",
+        _ => return None,
+    })
 }
 
 /// Decodes text in an unknown code page, as Java writes it on Windows. The syntax is ASCII in every

@@ -15,6 +15,8 @@ mod challenges;
 mod client;
 mod declare;
 mod disks;
+#[doc(hidden)]
+pub mod edn;
 mod errors;
 mod generator;
 mod history;

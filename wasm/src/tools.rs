@@ -516,6 +516,9 @@ impl Engine {
     pub fn exported(&mut self, form: &str) -> String {
         match form {
             "shiviz" => export::shiviz(&self.run),
+            #[cfg(feature = "nodes")]
+            "jepsen" => happens_before_maelstrom::edn::jepsen(&self.run),
+            #[cfg(not(feature = "nodes"))]
             "jepsen" => export::jepsen(&self.run),
             "mermaid" => export::mermaid(&self.run),
             "recording" => recording(&mut self.run),

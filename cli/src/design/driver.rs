@@ -6,7 +6,6 @@ use happens_before_test::parallel::on_threads;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;
 use std::collections::BTreeMap;
-use std::io::Write;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Condvar, Mutex, PoisonError};
 
@@ -41,12 +40,7 @@ impl Work<'_> {
         if self.quiet_slices >= QUIET_SLICES && percent >= self.next_percent {
             let hint =
                 if self.next_percent == 0 { "; Ctrl-C stops and prints what is known" } else { "" };
-            // It does not matter if no one reads this.
-            let _ = writeln!(
-                std::io::stderr(),
-                "{percent}%, {done} of {}{hint}",
-                counted(all as u64, "run")
-            );
+            eprintln!("{percent}%, {done} of {}{hint}", counted(all as u64, "run"));
             (self.quiet_slices, self.next_percent) = (0, percent + PERCENT_STEP);
         }
         wanted.contains(&run)

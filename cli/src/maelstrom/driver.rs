@@ -9,7 +9,6 @@ use crate::output::{counted, plain};
 use happens_before::run::seconds;
 use happens_before_maelstrom::{Command, Live, Options, summary};
 use std::collections::BTreeMap;
-use std::io::Write;
 use std::time::{Duration, Instant};
 
 /// How often the processes are checked for exits and hangs.
@@ -22,9 +21,9 @@ pub const LAG_US: u64 = 20_000;
 /// During the setup, messages take no longer than this.
 const SETUP_STEP_US: u64 = 50;
 
-/// Prints a line of progress. The test goes on even if nobody reads it.
+/// Prints a line of progress.
 pub fn note(line: &str) {
-    let _ = std::io::stderr().write_all((plain(line) + "\n").as_bytes());
+    eprintln!("{}", plain(line));
 }
 
 /// A test whose processes have all been ended.

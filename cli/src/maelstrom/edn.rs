@@ -2,8 +2,8 @@
 
 use super::faults::{Action, Fault};
 use happens_before::world::World;
+use happens_before_maelstrom::edn::{self, string};
 use happens_before_maelstrom::{Operation, OperationError, operation_errors, operations};
-use serde_json::json;
 use std::collections::BTreeSet;
 
 /// An operation of a client or of the nemesis. Its fields are EDN.
@@ -46,11 +46,8 @@ pub fn history(world: &World, faults: &[Fault], end_us: u64) -> impl Iterator<It
 }
 
 fn of_client((operation, error): (Operation, Option<&OperationError>)) -> Line {
-    let Operation { time_ns, process, kind, function, value, is_final, .. } = operation;
-    let value = match (function, value.strip_prefix(r#"{"echo":"#)) {
-        ("echo", Some(rest)) => format!("{{:echo {}", from_json(rest, false)),
-        _ => from_json(&value, matches!(function, "txn" | "send" | "poll")),
-    };
+    let Operation { time_ns, process, kind, function, is_final, .. } = operation;
+    let value = edn::value_of(&operation);
     let mut rest = String::from(if is_final { ", :final? true" } else { "" });
     let error = error.map(|error| match error {
         OperationError::Reply { code, text } => {
@@ -109,53 +106,4 @@ fn of_nemesis(Fault { at_us, action }: &Fault) -> [Line; 2] {
         error: None,
         rest: String::new(),
     })
-}
-
-/// Translates valid JSON token by token, so that no number is rounded. With `has_steps` the value is
-/// a list of steps, and the first string of each becomes a keyword.
-pub fn from_json(json: &str, has_steps: bool) -> String {
-    let (mut out, mut rest, mut depth) = (String::with_capacity(json.len()), json, 0);
-    while let Some(letter) = rest.chars().next() {
-        let mut length = letter.len_utf8();
-        match letter {
-            '"' => {
-                let mut strings = serde_json::Deserializer::from_str(rest).into_iter::<String>();
-                let Some(Ok(text)) = strings.next() else { return string(json) };
-                length = strings.byte_offset();
-                let is_keyword = has_steps && depth == 2 && out.ends_with('[');
-                out += &if is_keyword { format!(":{text}") } else { string(&text) };
-            }
-            'n' => {
-                length = "null".len();
-                out += "nil";
-            }
-            ',' | ':' => out.push(' '),
-            _ if letter.is_whitespace() => {}
-            _ => {
-                depth += i32::from("[{".contains(letter)) - i32::from("]}".contains(letter));
-                out.push(letter);
-            }
-        }
-        rest = rest.get(length..).unwrap_or_default();
-    }
-    out
-}
-
-/// Clojure reads all the escapes that `serde_json` writes.
-pub fn string(text: &str) -> String {
-    json!(text).to_string()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::from_json;
-
-    #[test]
-    fn json_becomes_edn_without_losing_digits() {
-        let id = r#"{"a:b, null": [123456789012345678901234567890, null, "\/\"\n", true]}"#;
-        let edn = r#"{"a:b, null" [123456789012345678901234567890 nil "/\"\n" true]}"#;
-        assert_eq!(from_json(id, false), edn);
-        let steps = r#"[ ["r", 1, null], ["poll", {"k": [["x", 2]]}]]"#;
-        assert_eq!(from_json(steps, true), r#"[[:r 1 nil] [:poll {"k" [["x" 2]]}]]"#);
-    }
 }

@@ -19,7 +19,7 @@ const BEHAVIOUR: u8 = 0;
 
 /// How many kinds of error the report lists.
 const ERRORS_MAX: usize = 4;
-/// How many of the latest lost writes it lists.
+/// How many of the latest losses of unsynced records it lists.
 const LOSSES_MAX: usize = 3;
 
 /// One check and its outcome.
@@ -30,6 +30,8 @@ pub struct Verdict {
     pub detail: String,
     /// `detail` without its log excerpt, because the text report prints the log separately.
     brief: String,
+    /// Whether the test asks for this check.
+    applies: bool,
 }
 
 pub struct Report {
@@ -74,6 +76,7 @@ impl Verdict {
                 Some(it.summary.clone()? + &hint)
             });
         Verdict {
+            applies: violation.is_some() || live.applies(check),
             brief: summary.unwrap_or_else(|| detail.clone()),
             name: world.members.declaration().checks[usize::from(check)].plain,
             status,
@@ -97,7 +100,11 @@ impl Report {
         let verdicts: Vec<Verdict> = checks.map(|check| Verdict::of(&ended.live, check)).collect();
         let status = verdicts.iter().map(Verdict::exit_status).max().unwrap_or(Status::Unknown);
         let summary = summary(ended.live.world()).unwrap_or_default();
-        let (figures, warnings) = (figures(&summary, ended), warnings(ended, test));
+        let (mut figures, warnings) = (figures(&summary, ended), warnings(ended, test));
+        // A correct program loses unsynced records too, so they matter only after a violation.
+        if status == Status::Violated {
+            figures.extend(losses(ended).into_iter().map(|it| ("Unsynced data", it)));
+        }
         let nodes_never_met = maelstrom::nodes_never_met(ended.live.world());
         Report { status, verdicts, summary, nodes_never_met, figures, warnings }
     }
@@ -119,9 +126,17 @@ impl Report {
     pub fn text(&self, ended: &Ended, names: &[String], store: &Store) -> String {
         let rows = self.figures.iter().map(|(name, value)| format!("{name:<16}{value}"));
         let mut lines: Vec<String> = rows.chain([String::new()]).collect();
-        for Verdict { name, status, brief, .. } in &self.verdicts {
+        let (mut asked, off): (Vec<_>, Vec<_>) = self.verdicts.iter().partition(|it| it.applies);
+        asked.sort_by_key(|it| it.status != VerdictStatus::Violated);
+        for Verdict { name, status, brief, .. } in asked {
             let word = if *status == VerdictStatus::Violated { "VIOLATED" } else { status.word() };
             lines.push(format!("{word:>10}  {name}: {brief}"));
+        }
+        if !off.is_empty() {
+            lines.push(format!(
+                "not judged  {} without a target",
+                counted(off.len() as u64, "check")
+            ));
         }
         let mistake = ended.live.world().violations().iter().find(|it| it.check == BEHAVIOUR);
         if let Some(name) = mistake.and_then(|it| names.get(it.nodes.first()?.index())) {
@@ -183,12 +198,16 @@ fn figures(summary: &Summary, ended: &Ended) -> Vec<(&'static str, String)> {
     let rows = rows.into_iter().filter_map(|(name, value)| Some((name, value?)));
     let errors = common_errors(ended.live.world()).into_iter().take(ERRORS_MAX);
     let errors = errors.map(|(count, error)| ("Errors", format!("{count} ended with {error}")));
+    rows.chain(errors).collect()
+}
+
+fn losses(ended: &Ended) -> Vec<String> {
     let mut losses: Vec<String> = maelstrom::lost_writes(ended.live.world()).collect();
     if losses.len() > LOSSES_MAX {
         let count = losses.len();
         losses.splice(..count - LOSSES_MAX, [format!("{count} in all. These are the latest:")]);
     }
-    rows.chain(errors).chain(losses.into_iter().map(|it| ("Lost writes", it))).collect()
+    losses
 }
 
 fn quantiles(times: Quantiles) -> String {

@@ -1,10 +1,10 @@
 //! `results.edn`: a test's verdicts and figures, under the keys that Maelstrom uses.
 
-use super::edn::{self, string};
 use super::report::{Report, Verdict};
 use crate::status::Status;
 use happens_before::run::VerdictStatus;
 use happens_before::world::World;
+use happens_before_maelstrom::edn::{self, string};
 use happens_before_maelstrom::{self as maelstrom, Counts, Live, Operation, Quantiles, Workload};
 use std::collections::BTreeMap;
 use std::fmt::Display;

@@ -37,6 +37,9 @@ pub struct Arguments {
     /// Write one Markdown page per protocol into this folder, with its scenarios as fenced blocks.
     #[arg(long, value_name = "FOLDER", conflicts_with = "update")]
     pages: Option<PathBuf>,
+    /// List the protocols.
+    #[arg(long, conflicts_with_all = ["protocol", "update", "pages", "json"])]
+    list: bool,
     /// Print the result as JSON.
     #[arg(long, conflicts_with_all = ["update", "pages"])]
     json: bool,
@@ -72,6 +75,10 @@ pub fn run(arguments: &Arguments) -> Status {
     if !arguments.update.is_empty() {
         let files = arguments.update.iter();
         return files.map(|file| update(file, arguments.check)).max().unwrap_or(Status::Holds);
+    }
+    if arguments.list {
+        DECLARATIONS.iter().for_each(|it| out_line!("{:<20}{}", it.name, it.title));
+        return Status::Holds;
     }
     let Some(name) = &arguments.protocol else {
         if arguments.json {

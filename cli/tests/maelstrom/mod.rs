@@ -146,7 +146,7 @@ fn maelstrom_flags_that_do_not_apply_are_accepted() {
         "--no-ssh is ignored",
         "update-atomic cannot be checked in full",
         "Test 2 of 2",
-        "not judged  Available enough: no target is set",
+        " without a target",
     ];
     Place::new().test(flags, 0, &parts);
 }

@@ -98,9 +98,10 @@ fn only_a_crash_loses_what_was_not_synced() {
     let text = place.simulate(&flags("no-fsync --nemesis crash"), 1, &["VIOLATED  Results"]);
     assert!(!text.contains("Replay it"), "{text}");
     assert!(after(&text, "VIOLATED  Results").contains(r#"lost writes to "writes.log""#), "{text}");
-    assert!(text.contains("Lost writes     The crash of n0 at "), "{text}");
+    assert!(text.contains("Unsynced data   The crash of n0 at "), "{text}");
     place.simulate(&flags("no-fsync --nemesis kill"), 0, &["3 tests passed", "Test 4 of 4"]);
-    place.simulate(&flags("--nemesis crash"), 0, &[]);
+    let passed = place.simulate(&flags("--nemesis crash"), 0, &[]);
+    assert!(!passed.contains("Unsynced") && !passed.contains("Lost writes"), "{passed}");
     place.test("--nemesis crash", 3, &["needs the simulated disk"]);
 }
 
@@ -119,7 +120,7 @@ fn the_nemesis_disk_catches_careless_storage_and_passes_careful_storage() {
         1,
         &["VIOLATED  Results", "it came before the file was synced"],
     );
-    place.simulate(&flags("trusts-tail"), 1, &["VIOLATED", "Lost writes"]);
+    place.simulate(&flags("trusts-tail"), 1, &["VIOLATED", "Unsynced data"]);
     place.simulate(
         &flags("removes-first"),
         1,

@@ -50,9 +50,28 @@ pub fn jepsen(run: &Run) -> String {
                 format!(":process {process}, {}", operation_fields(&data, &operation.answer, kind))
             }
         };
-        out += &format!("{{:index {index}, :time {}, {fields}}}\n", event.time_us * 1000);
+        out += &line(index, event.time_us, &fields);
     }
     out
+}
+
+/// The same for a protocol that keeps its own history. Each operation is its time in µs and its
+/// fields, such as `:process 0, :type :ok, :f :read, :value 1`.
+#[doc(hidden)]
+pub fn jepsen_of(run: &Run, operations: Vec<(u64, String)>) -> String {
+    let flags = run.flags();
+    let faults = run.notable_events().filter(|(_, event)| is_fault(event.what));
+    let faults = faults.map(|(_, event)| (event.time_us, nemesis(run, &flags, &event)));
+    let mut all: Vec<(usize, (u64, String))> = faults.chain(operations).enumerate().collect();
+    all.order_by_key(|(index, (time_us, _))| (*time_us, *index));
+    all.iter()
+        .enumerate()
+        .map(|(index, (_, (time_us, fields)))| line(index, *time_us, fields))
+        .collect()
+}
+
+fn line(index: usize, time_us: u64, fields: &str) -> String {
+    format!("{{:index {index}, :time {}, {fields}}}\n", time_us * 1000)
 }
 
 /// Assigns operations to Jepsen processes. A process runs one operation at a time, and is retired

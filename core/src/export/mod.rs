@@ -15,7 +15,7 @@ mod still;
 pub use crate::released::export::*;
 pub use block::{BlockError, block, block_among, block_scenario, block_scenario_among, options};
 pub use describe::describe;
-pub use jepsen::jepsen;
+pub use jepsen::{jepsen, jepsen_of};
 pub use mermaid::{LINES_MAX, mermaid};
 pub use sequence::{sequence, sequence_instant, sequence_words};
 pub use shiviz::{SHIVIZ_BYTES_MAX, shiviz, shiviz_within};

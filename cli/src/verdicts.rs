@@ -1,0 +1,86 @@
+//! The lines of `run` about checks and expectations. What has gone wrong comes first, and the checks
+//! that nobody asked for are only counted.
+
+use crate::output::counted;
+use crate::play::Report;
+use happens_before::run::{Run, Verdict, VerdictStatus, seconds};
+use serde::Serialize;
+
+/// A check on the data that a design does not promise.
+#[derive(Serialize)]
+pub struct Unpromised {
+    check: &'static str,
+    /// The first error that would have violated it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<DataError>,
+}
+
+#[derive(Serialize)]
+struct DataError {
+    time_us: u64,
+    statement: String,
+}
+
+/// The checks that a finished run's design does not promise.
+pub fn unpromised(run: &Run, verdicts: &[Verdict]) -> Vec<Unpromised> {
+    let Some(design) = run.design() else { return Vec::new() };
+    let errors = run.data_errors();
+    let checks = (0..).zip(run.declaration().checks).filter(|(index, check)| {
+        let is_open =
+            |it: &Verdict| it.plain == check.plain && it.status() == VerdictStatus::NotJudged;
+        !design.promises.contains(index) && verdicts.iter().any(is_open)
+    });
+    let error_of = |index: u8| {
+        let error = errors.iter().find(|it| it.check == Some(index))?;
+        Some(DataError { time_us: error.time_us, statement: error.statement.clone() })
+    };
+    checks.map(|(index, check)| Unpromised { check: check.plain, error: error_of(index) }).collect()
+}
+
+/// One line for each verdict that says something about the run, and one for all the others.
+pub fn lines(report: &Report) -> String {
+    let is_promised = |it: &&Verdict| report.not_promised.iter().all(|not| not.check != it.plain);
+    let (violated, others): (Vec<&Verdict>, Vec<&Verdict>) = (report.verdicts.iter())
+        .filter(is_promised)
+        .partition(|it| it.status() == VerdictStatus::Violated);
+    let errors = report.not_promised.iter().filter_map(|Unpromised { check, error }| {
+        let DataError { time_us, statement } = error.as_ref()?;
+        let time = seconds(*time_us);
+        Some(format!("data error  At {time}: {statement} The design does not promise “{check}”.\n"))
+    });
+    let unpromised = report.not_promised.iter().filter(|it| it.error.is_none()).count();
+    let counts = [
+        (report.switched_off.len(), "that the settings switch off"),
+        (unpromised, "that the design does not promise"),
+    ];
+    let counts = counts.iter().filter(|(count, _)| *count > 0);
+    let counts: Vec<String> = counts
+        .map(|(count, which)| format!("{} {which}", counted(*count as u64, "check")))
+        .collect();
+    let rest = (!counts.is_empty())
+        .then(|| format!("not judged  {} (see --json)\n", counts.join(", and ")));
+    violated
+        .into_iter()
+        .map(line)
+        .chain(errors)
+        .chain(others.into_iter().map(line))
+        .chain(rest)
+        .collect()
+}
+
+fn line(verdict: &Verdict) -> String {
+    let word = match verdict.status() {
+        VerdictStatus::Violated if verdict.expected => "expected",
+        VerdictStatus::Violated => "VIOLATED",
+        status => status.word(),
+    };
+    let formal = match verdict.formal.as_str() {
+        "" => String::new(),
+        formal => format!(" ({formal})"),
+    };
+    let detail = match verdict.reason() {
+        "" => String::new(),
+        detail => format!(": {detail}"),
+    };
+    format!("{word:>10}  {}{formal}{detail}\n", verdict.plain)
+}
