@@ -328,6 +328,32 @@ test("an assignment is a link, the table scores it, and the command writes the s
   await page.getByRole("combobox", { name: "Chapter" }).selectOption({ index: 0 });
   const all = (await downloaded(page, "CSV by task")).buffer.toString();
   expect(all.match(/,"Verified",/g)).toHaveLength(44);
+
+  // A folder for each learner, with whatever else they hand in.
+  const nested = info.outputPath("nested");
+  mkdirSync(join(nested, "ada"), { recursive: true });
+  writeFileSync(join(nested, "ada", "progress.json.txt"), cheat);
+  writeFileSync(join(nested, "ada", "essay.pdf"), "%PDF");
+  writeFileSync(join(nested, ".hidden.json"), cheat);
+  const inShell = (rest: string) =>
+    spawnSync(
+      "bash",
+      [
+        "-c",
+        `set -o pipefail; "$0" dist/grade.mjs "$1" prediction ${rest}`,
+        process.execPath,
+        nested,
+      ],
+      { encoding: "utf8" },
+    );
+  expect(inShell("")).toMatchObject({
+    stdout: expect.stringContaining("ada/progress.json.txt"),
+    stderr: expect.stringMatching(/“.hidden.json” is skipped.*“ada\/essay.pdf” cannot be used/s),
+    status: 0,
+  });
+  expect(inShell("2>&1 | true").status).toBe(0);
+  if (process.platform === "linux") expect(inShell("> /dev/full").status).toBe(3);
+
   writeFileSync(join(folder, "cut.json"), cheat.slice(0, 60));
   expect(grade("task")).toMatchObject({
     stdout: all,

@@ -2,8 +2,8 @@
 // both write the same CSV. It runs under Node. The native command reads the options, and starts it as
 // `node grade.mjs FOLDER TABLE [ASSIGNMENT]`.
 
-import { readdirSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { openAsBlob } from "node:fs";
+import { basename, join } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { Replayer } from "../site/answers/replayer.js";
 import { Itinerary } from "../site/course/itinerary.js";
@@ -15,6 +15,7 @@ import { routeOf } from "../site/routes.js";
 import { lessonsCsv, narrowed, predictionsCsv, tasksCsv } from "../site/teachers/csv.js";
 import { Gradebook } from "../site/teachers/gradebook.js";
 import * as texts from "../texts/pages.js";
+import { handedIn } from "./folder.js";
 import { serveReplays, startThread } from "./thread.js";
 
 const TABLES = new Map([
@@ -25,8 +26,12 @@ const TABLES = new Map([
 /** The command's exit code for input that it cannot use. */
 const UNUSABLE = 3;
 
+function report(level: "error" | "warning", problem: string): void {
+  console.error(`${level}: ${problem.replaceAll(/\p{Cc}/gu, " ")}`);
+}
+
 function complain(problem: string): void {
-  console.error(`error: ${problem.replaceAll(/\p{Cc}/gu, " ")}`);
+  report("error", problem);
   process.exitCode = UNUSABLE;
 }
 
@@ -44,17 +49,23 @@ const causeOf = (error: unknown): string => (error instanceof Error ? error.mess
 
 /** A file that cannot be used is reported, and the others are still graded. */
 async function addFolder(gradebook: Gradebook, folder: string): Promise<void> {
-  const names = readdirSync(folder).filter((name) => /^[^.].*\.json$/is.test(name));
-  if (names.length === 0) throw new BadFile(texts.noProgressFiles(folder));
-  for (const name of names.toSorted()) {
-    const path = join(folder, name);
+  for (const { name, skipped } of handedIn(folder)) {
+    if (skipped !== undefined) {
+      report("warning", texts.fileSkipped(name, skipped));
+      continue;
+    }
     try {
-      if (!statSync(path).isFile()) throw new BadFile(texts.badFile(name, texts.fileUnreadable));
-      gradebook.add(name, await readProgressFile(new File([readFileSync(path)], name)));
+      const file = new File([await openAsBlob(join(folder, name))], name);
+      gradebook.add(name, await readProgressFile(file));
     } catch (error: unknown) {
-      complain(error instanceof BadFile ? error.message : texts.badFile(name, causeOf(error)));
+      const problem =
+        error instanceof BadFile ? error.message : texts.badFile(name, causeOf(error));
+      // Learners hand in other files too. Only one that is named like a progress file must be one.
+      if (/\.json\b/i.test(basename(name))) complain(problem);
+      else report("warning", problem);
     }
   }
+  if (gradebook.learners.length === 0) throw new BadFile(texts.noProgressFiles(folder));
 }
 
 async function grade(folder = "", table = "", assignment?: string): Promise<void> {
@@ -65,7 +76,6 @@ async function grade(folder = "", table = "", assignment?: string): Promise<void
     assignment === undefined ? lessonsOf(course) : lessonsAssigned(course, assignment);
   const gradebook = new Gradebook(lessons);
   await addFolder(gradebook, folder);
-  if (gradebook.learners.length === 0) return;
   const replayer = new Replayer(startThread);
   try {
     if (csvOf !== predictionsCsv) while (await gradebook.gradeNext((it) => replayer.replay(it)));
@@ -76,7 +86,10 @@ async function grade(folder = "", table = "", assignment?: string): Promise<void
 }
 
 if (isMainThread) {
-  // A reader such as `head` may stop early.
-  process.stdout.on("error", () => process.exit());
+  // A reader such as `head` may stop early, which changes nothing about the result.
+  process.stderr.on("error", () => {});
+  process.stdout.on("error", (error: NodeJS.ErrnoException) => {
+    if (error.code !== "EPIPE") complain(texts.cannotWrite(error.message));
+  });
   await grade(...process.argv.slice(2)).catch((error: unknown) => complain(causeOf(error)));
 } else serveReplays();

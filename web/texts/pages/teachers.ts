@@ -81,5 +81,11 @@ export const copyByHand = "This browser did not allow copying. Select the link, 
 export const scoreIt = "Score this assignment";
 
 export const noProgressFiles = (folder: string) =>
-  `“${folder}” has no .json files. Learners make them with “Export progress” on the course page.`;
+  `“${folder}” has no usable progress files. Learners make them with “Export progress” on the course page.`;
+export const fileSkipped = (file: string, why: string) => `“${file}” is skipped, because ${why}.`;
+export const isHidden = "it is hidden";
+export const isNoFile = "it is neither a file nor a folder";
+export const isReadAlready = "it leads to a folder that is read under another name";
+export const isEmptyFolder = "it is an empty folder";
+export const cannotWrite = (cause: string) => `cannot write to standard output: ${cause}`;
 export const startedByCommand = "Start this script with `happens-before grade FOLDER`.";
