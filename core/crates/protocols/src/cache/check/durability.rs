@@ -7,7 +7,7 @@ use alloc::format;
 
 pub(super) fn lost_write(node: NodeId, key: &str, value: &Value) -> Finding {
     let statement = format!(
-        "The acknowledged write {key} = {} is not in the database, or on its way there.",
+        "The acknowledged write {key} = {} is neither in the database nor on its way.",
         value.text
     );
     Invariant::Durability.finding(node, statement).key(key).value(&value.text)
