@@ -79,7 +79,8 @@ const SHOTS = [
 
 await import("../test/serve.mjs");
 
-const browser = await launchChromium();
+// Hinting rounds the width of each letter, which makes words run together.
+const browser = await launchChromium("--font-render-hinting=none");
 mkdirSync(OUT, { recursive: true });
 for (const shot of SHOTS) {
   const image = await take(shot);

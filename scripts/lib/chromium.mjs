@@ -31,12 +31,13 @@ export async function findChromium() {
   return executable(own) ? own : undefined;
 }
 
-/** That Chromium, started without a GPU, for scripts that drive it themselves. */
-export async function launchChromium() {
+/** That Chromium, started without a GPU, for scripts that drive it themselves.
+ * @param {...string} flags */
+export async function launchChromium(...flags) {
   const { chromium } = await import("@playwright/test");
   const executablePath = await findChromium();
   return chromium.launch({
     ...(executablePath ? { executablePath } : {}),
-    args: ["--disable-gpu"],
+    args: ["--disable-gpu", ...flags],
   });
 }
