@@ -15,7 +15,7 @@ for file in "$root"/core/crates/protocols/src/system/scenarios/*.hb "$corpus/sce
   grep -v -e '^#' -e '^$' -e ' say "' "$file" > "$corpus/design/$(basename "$file")"
 done
 cp "$faults"/files/*.edn "$corpus/edn"
-cp "$faults"/files/*.{log,txt,json,jsonl} "$corpus/text_log"
+cp "$faults"/files/*.{log,txt,json,jsonl,gz,edn} "$corpus/text_log"
 cp "$root/tests/compat/stored/stored.jsonl" "$corpus/recording"
 cp "$root"/tests/compat/programs-5bf15d32/*.hb "$corpus/scenario"
 printf 'protocol raft-lab\nmodule "my node.wasm" --fast\nend 5s\n' > "$corpus/scenario/module.hb"

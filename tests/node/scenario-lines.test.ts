@@ -18,6 +18,7 @@ import {
 import { requestsIn } from "../../web/shared/scenario-requests.js";
 import { protocolLineIn, titleIn } from "../../web/shared/scenario-source.js";
 import { dice, FIRST_SEED } from "../random.js";
+import { below, fuzz, mutator } from "./fuzzing.js";
 
 type Roll = (limit: number) => number;
 
@@ -84,9 +85,9 @@ function expectSameHeader(text: string, engine: Engine, name: string): void {
   const { title, bugs, seed, protocol } = engine.describe();
   expect(
     {
-      title: titleIn(text),
+      title: titleIn(text) ?? "",
       bugs: protocolLineIn(text)?.bugs,
-      seed: readSetting(text, "seed") ?? "1",
+      seed: String(BigInt(readSetting(text, "seed") ?? 1)),
       endUs: durationUs(findLine(text, "end")?.time?.text ?? ""),
       isDesign: hasLine(text, "part"),
       hasChaos: hasLine(text, "chaos"),
@@ -99,7 +100,8 @@ function expectSameHeader(text: string, engine: Engine, name: string): void {
     seed,
     endUs: engine.end(),
     isDesign: protocol.name === "system",
-    hasChaos: engine.with_chaos() !== text,
+    // This removes the line, but may also renew the `# run:` notes.
+    hasChaos: engine.with_chaos().split("chaos").length < text.split("chaos").length,
     goals: engine.goals().map((goal) => [goal.line, goal.text]),
   });
 }
@@ -176,3 +178,36 @@ test(`the reader finds the captions and requests of a run (seed ${FIRST_SEED})`,
   }
   expect(Math.min(compared.captions, compared.requests)).toBeGreaterThan(0);
 });
+
+const mutated = mutator([
+  ...BLANKS,
+  ...'\n\r\f\0\u2028\ufeff"“”„\\#|:,=.-_+0→…'.split(""),
+  "//",
+  "->",
+]);
+
+/** A damaged scenario may be refused, but must not crash the engine. */
+function isAccepted(text: string): boolean {
+  try {
+    new Simulator(text).free();
+    return true;
+  } catch (error) {
+    expect(error, JSON.stringify(text)).not.toBeInstanceOf(WebAssembly.RuntimeError);
+    return false;
+  }
+}
+
+fuzz(
+  "the reader survives a damaged scenario, and agrees with an engine that accepts it",
+  async () => {
+    const lines = respelled(SCENARIOS[below(SCENARIOS.length)]?.text ?? "", below).split("\n");
+    const text = lines.map((line) => (below(lines.length) < 2 ? mutated(line) : line)).join("\n");
+    const name = JSON.stringify(text.split("\n").filter((line) => !lines.includes(line)));
+    expect(() => meaningOf(text), name).not.toThrow();
+    if (isAccepted(text))
+      withEngine(text, (engine) => {
+        expectSameHeader(text, engine, name);
+        expectSameTimes(text, engine, name);
+      });
+  },
+);
