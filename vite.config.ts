@@ -13,7 +13,7 @@ import { LICENCES, siteLicences } from "./scripts/build/licences.mjs";
 import { litWithoutGlobals } from "./scripts/build/lit.mjs";
 import { loaderPlugin } from "./scripts/build/loader.mjs";
 import { withoutMissingEngines } from "./scripts/build/missing-engines.mjs";
-import { oneFilePage } from "./scripts/build/one-file.mjs";
+import { encloseLicences, oneFilePage } from "./scripts/build/one-file.mjs";
 import { poster } from "./scripts/build/poster.mjs";
 import { thumbnails } from "./scripts/build/thumbnails.mjs";
 import { workerOptions } from "./scripts/build/worker.mjs";
@@ -75,6 +75,7 @@ function oneFilePlugin(): Plugin {
     async generateBundle() {
       this.emitFile({ type: "asset", fileName: "one-file.html", source: await oneFilePage() });
     },
+    writeBundle: { order: "post", handler: ({ dir = "dist" }) => encloseLicences(dir) },
   };
 }
 

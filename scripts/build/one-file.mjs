@@ -1,10 +1,12 @@
 // The page that is one file, but for the run and the engine: the player as one script, with its
 // style and fonts. `web/player/export/one-file.ts` puts the rest in when somebody saves it.
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { addressConstants } from "../lib/addresses.mjs";
 import { gzippedModules } from "./gzipped-modules.mjs";
+import { LICENCES } from "./licences.mjs";
 import { withoutMissingEngines } from "./missing-engines.mjs";
 import { texts } from "./texts.mjs";
 import { workerOptions } from "./worker.mjs";
@@ -63,6 +65,15 @@ export async function oneFilePage() {
   return readFileSync(`${WEB}/one-file.html`, "utf8")
     .replace("<!--build style-->", () => String(style.source))
     .replace("<!--build player-->", () => asInline(player.code));
+}
+
+/** Copies a built site's licence notices into its page, which is passed on without the site.
+ * @param {string} folder */
+export function encloseLicences(folder) {
+  const page = join(folder, "one-file.html");
+  const notices = asInline(readFileSync(join(folder, LICENCES), "utf8"));
+  const html = readFileSync(page, "utf8").replace("<!--build licences-->", () => notices);
+  writeFileSync(page, html);
 }
 
 /** A script as it may stand in HTML: nothing in it ends it, or begins a comment.

@@ -121,6 +121,9 @@ test("a single-file export plays from disk, without a network", async ({ page, b
   await openPage(alone, pathToFileURL(named).href);
   const player = alone.locator("happens-before");
   expect(await player.evaluate((element: Player) => element.digest)).toBe(digest);
+  const notices = await alone.locator("#licences").textContent();
+  for (const name of ["lit-html", "serde", "@fontsource-variable/inter"])
+    expect(notices).toContain(`\n## ${name} `);
   await alone.getByRole("button", { name: "Play from here" }).click();
   await alone.getByRole("button", { name: "Crash the leader" }).click();
   await expect(alone.locator(".toast")).toContainText("crash leader at");
