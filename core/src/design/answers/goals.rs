@@ -11,6 +11,7 @@ use alloc::vec::Vec;
 
 const DEFAULT_AVAILABILITY: &str = "expect availability >= 99%";
 const DEFAULT_LATENCY: &str = "expect p99 < 1s";
+pub(super) const NO_OVERSELLING: &str = "expect nothing is sold twice";
 /// The data checks of a design without goals, each with the kind of part that it needs.
 const DEFAULT_CHECKS: [(PartKind, &str); 2] = [
     (PartKind::Database, "expect no acknowledged write is lost"),
@@ -38,6 +39,10 @@ impl Goal {
     pub fn limited_part(&self) -> Option<&str> {
         let (metric, part) = self.measured.as_ref()?;
         matches!(metric, Metric::Utilisation | Metric::Load).then_some(part)
+    }
+
+    pub fn limits_overselling(&self) -> bool {
+        self.line == NO_OVERSELLING || matches!(self.measured, Some((Metric::Oversold, _)))
     }
 }
 

@@ -53,7 +53,7 @@ impl Status {
 pub(super) struct GoalVerdict {
     /// The line without its `expect`, or the name of a data check.
     pub goal: String,
-    /// A limit on stale reads counts as one.
+    /// A limit on stale reads or on overselling counts as one.
     pub is_data_check: bool,
     pub status: Status,
     pub detail: String,
@@ -94,7 +94,8 @@ pub(super) fn of(run: &Run, is_complete: bool) -> Vec<GoalVerdict> {
         Some(GoalVerdict {
             goal: name_of(&verdict.plain).into(),
             is_data_check: is_data_check
-                || threshold.is_some_and(|it| it.metric == Metric::StaleReads),
+                || threshold
+                    .is_some_and(|it| matches!(it.metric, Metric::StaleReads | Metric::Oversold)),
             status: if has_no_value { Status::Unknown } else { status },
             detail: match (violation, value) {
                 (Some(it), _) => format!("{} {}", it.statement, run.explain(it).sentence),

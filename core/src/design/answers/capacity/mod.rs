@@ -8,7 +8,7 @@
 mod search;
 mod steady;
 
-use super::goals::{self, Goal, Varied};
+use super::goals::{self, Goal, NO_OVERSELLING, Varied};
 use super::report::{Conclusion, Found, Report, Table, list, listing, quoted};
 use super::source::{Source, load_setting, request_rate};
 use super::trial::{Examined, Focus, Job, Observation};
@@ -110,7 +110,7 @@ impl Capacity {
             let names: Vec<&str> = users.iter().map(|(part, _)| &*part.name).collect();
             notes.push(format!("The loads of {} keep their proportions.", list(&names)));
         }
-        let restocked = restocked(&source.design, &mut notes);
+        let restocked = restocked(&source.design, &goals, &mut notes);
         let search = Search { start, limit, passed: None, failed: None };
         let steadiness = Steadiness::new(&source.design);
         Capacity {
@@ -251,7 +251,7 @@ impl Capacity {
 }
 
 /// A request for something that is sold out skips its later steps, so it would hide their limits.
-fn restocked(design: &Design, notes: &mut Vec<String>) -> Vec<String> {
+fn restocked(design: &Design, goals: &[Goal], notes: &mut Vec<String>) -> Vec<String> {
     let stages = Vec::from_iter(design.reached().iter().flat_map(|it| design.stages(it.0, it.1)));
     let takes = || stages.iter().flat_map(Stage::steps).filter(|it| it.verb == Verb::Take);
     let (mut lines, mut names) = (Vec::new(), Vec::new());
@@ -264,9 +264,13 @@ fn restocked(design: &Design, notes: &mut Vec<String>) -> Vec<String> {
         }
     }
     notes.extend((!names.is_empty()).then(|| {
+        let judged = if goals.iter().any(Goal::limits_overselling) {
+            "judged in one more run, with the design's own stock and load".into()
+        } else {
+            format!("not judged unless the design has the goal “{NO_OVERSELLING}”")
+        };
         format!(
-            "These runs have so much stock in {} that nothing is sold out. Overselling is judged \
-             in one more run, with the design's own stock and load.",
+            "These runs have so much stock in {} that nothing is sold out. Overselling is {judged}.",
             list(&names)
         )
     }));

@@ -185,11 +185,19 @@ fn wrong_data_is_reported_but_does_not_pass_for_a_limit_of_load() {
 fn capacity_has_stock_to_sell_and_still_reports_overselling() {
     let more = "part db database\npart bank third-party\ntable seats in db keys 1 initially 40\n\
                 on app view: take seats, call bank\nset app workers 200\nset db time 40ms\n\
-                set bank workers 3\nset bank distribution constant\nexpect nothing is sold twice";
-    let (report, found) = capacity(&SERVICE.replace("-> app", "-> app for seats"), more);
-    // The bank serves 30 calls a second, of which 95% is 28.5.
-    assert_says(&report, "up to 28 requests a second, and bank is the limit");
-    assert_eq!(found.data_violated_at.map(|it| it.rate), Some(20));
+                set bank workers 3\nset bank distribution constant";
+    let design = SERVICE.replace("-> app", "-> app for seats");
+    for (goal, violated_at, note) in [
+        ("nothing is sold twice", Some(20), "Overselling is judged"),
+        ("oversold = 0", Some(20), "Overselling is judged"),
+        ("violated nothing is sold twice", None, "Overselling is not judged"),
+    ] {
+        let (report, found) = capacity(&design, &format!("{more}\nexpect {goal}"));
+        // The bank serves 30 calls a second, of which 95% is 28.5.
+        assert_says(&report, "up to 28 requests a second, and bank is the limit");
+        assert_says(&report, note);
+        assert_eq!(found.data_violated_at.map(|it| it.rate), violated_at, "{goal}");
+    }
 }
 
 #[test]
