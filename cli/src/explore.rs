@@ -15,7 +15,7 @@ use crate::status::Status;
 use crate::sweep::check_of;
 use happens_before::explore::{CrossChecks, Shrink, judge_among};
 use happens_before::language::check_called;
-use happens_before::run::{Run, Verdict, why_switched_off};
+use happens_before::run::{Run, Verdict, VerdictStatus, why_switched_off};
 use happens_before_test::{link, link_note, parallel};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -54,6 +54,28 @@ enum Cause {
 /// A run that neither failed nor is known to hold, with the limit that it reached, if any.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Undecided(Option<String>);
+
+/// For each check, why no run has judged it, or `None` once one has.
+#[derive(Default)]
+struct Coverage(Mutex<BTreeMap<String, Option<String>>>);
+
+impl Coverage {
+    fn record(&self, check: &str, why_not_judged: Option<&str>) {
+        let Ok(mut checks) = self.0.lock() else { return };
+        let reason = why_not_judged.map(String::from);
+        let kept = checks.entry(check.to_string()).or_insert_with(|| reason.clone());
+        // `None` is the least, and the result does not depend on the order of the threads.
+        *kept = reason.min(kept.take());
+    }
+
+    fn report(self) {
+        for (check, reason) in self.0.into_inner().unwrap_or_default() {
+            if let Some(reason) = reason {
+                eprintln!("not judged in any run: {check} ({reason})");
+            }
+        }
+    }
+}
 
 /// Finds a failure, shrinks it and prints the scenario. Everything else goes to standard error.
 pub fn run(arguments: &Arguments) -> Status {
@@ -99,10 +121,11 @@ pub fn run(arguments: &Arguments) -> Status {
         }
     }
     let threads = threads(arguments.threads);
-    let undecided = Mutex::default();
-    let Some((seed, text, cause)) = find(arguments, &source, threads, &undecided) else {
+    let (undecided, coverage) = (Mutex::default(), Coverage::default());
+    let Some((seed, text, cause)) = find(arguments, &source, threads, &undecided, &coverage) else {
         let Seeds { from, to } = range(arguments);
         eprintln!("no violation with seeds {from}..{to}");
+        coverage.report();
         let undecided = undecided.into_inner().unwrap_or_default();
         for (Undecided(limit), runs) in &undecided {
             let why = limit
@@ -169,9 +192,10 @@ fn find(
     source: &Source,
     threads: usize,
     undecided: &Mutex<BTreeMap<Undecided, u64>>,
+    coverage: &Coverage,
 ) -> Option<(u64, String, Cause)> {
     let cause = |text: &str| {
-        cause(text, source, arguments.check.as_deref()).unwrap_or_else(|why| {
+        cause(text, source, arguments.check.as_deref(), coverage).unwrap_or_else(|why| {
             if let Ok(mut undecided) = undecided.lock() {
                 *undecided.entry(why).or_default() += 1;
             }
@@ -199,10 +223,20 @@ fn find(
 
 /// Why a run fails. With `check`, only that check counts, even if it is not guaranteed. Otherwise a
 /// scenario fails on anything that `run` reports, and a random run only on what is guaranteed.
-fn cause(text: &str, source: &Source, check: Option<&str>) -> Result<Option<Cause>, Undecided> {
+fn cause(
+    text: &str,
+    source: &Source,
+    check: Option<&str>,
+    coverage: &Coverage,
+) -> Result<Option<Cause>, Undecided> {
     if check.is_none() && matches!(source, Source::Text(_)) {
         let mut run = guests::run(text).map_err(|_| Undecided(None))?;
         let report = play::finish(&mut run);
+        for verdict in report.verdicts.iter().filter(|it| !it.formal.is_empty()) {
+            let is_judged =
+                matches!(verdict.status(), VerdictStatus::Holds | VerdictStatus::Violated);
+            coverage.record(&verdict.plain, (!is_judged).then(|| verdict.reason()));
+        }
         let is_known = report.status != Status::Unknown;
         return if is_known {
             Ok(cause_of_run(&run, report.verdicts))
@@ -212,6 +246,9 @@ fn cause(text: &str, source: &Source, check: Option<&str>) -> Result<Option<Caus
     }
     let report = judge_among(text, CrossChecks::default(), false, protocols_for(text))
         .map_err(|_| Undecided(None))?;
+    for (name, counts) in report.tally.checks() {
+        coverage.record(name, (counts.holds + counts.violated == 0).then_some(&counts.reason));
+    }
     let is_clean = report.holds() && report.beyond.is_empty();
     let cause = match check {
         Some(check) => (!is_clean && Shrink::among(text, Some(check), protocols_for(text)).is_ok())

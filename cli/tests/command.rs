@@ -378,6 +378,19 @@ fn a_sweep_reports_a_violation_with_a_replay_command_a_shrunk_scenario_and_a_lin
 }
 
 #[test]
+fn exploring_names_the_checks_that_no_run_judged() {
+    let note = "not judged in any run: Clients see one copy (no operation has been answered)";
+    for flags in [&[][..], &["--check", "linearizable"]] {
+        let words = [&["explore", "-", "--seeds", "0..3"], flags].concat();
+        for (client, notes) in [("", &[note][..]), ("client c1 every 100ms put x", &[])] {
+            let said = call(&words, &format!("protocol raft\nset reads lease\n{client}\nend 2s\n"));
+            assert_eq!(said.code, HOLDS, "{}", said.err);
+            assert_eq!(Vec::from_iter(said.err.lines().filter(|it| it.contains("judged"))), notes);
+        }
+    }
+}
+
+#[test]
 fn exploring_prints_a_small_scenario_that_runs() {
     let said = call(&["explore", "-", "--seeds", "0..50", "--threads", "2"], BROKEN);
     assert_eq!(said.code, VIOLATED, "{}{}", said.out, said.err);
