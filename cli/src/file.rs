@@ -29,7 +29,7 @@ impl Limit {
         let Limit { megabytes, kind } = self;
         if bytes > megabytes << 20 {
             return Err(io::Error::other(format!(
-                "it is larger than {megabytes} MB, the limit for {kind}"
+                "it is larger than {megabytes} MiB, the limit for {kind}"
             )));
         }
         Ok(())

@@ -154,11 +154,11 @@ fn deep_or_large_input_gets_a_quick_answer() {
         (nested("    ", 500).replace("text", "happens-before") + &block, HOLDS, "1 of 1"),
         (nested(">", 300) + "<happens-before>protocol raft</happens-before>", HOLDS, "1 of 1"),
         (nested("    ", 50) + &deepest, UNREADABLE, "a.md:23: a block is nested in more than 10"),
-        (" ".repeat((16 << 20) + 1), UNREADABLE, "larger than 16 MB"),
+        (" ".repeat((16 << 20) + 1), UNREADABLE, "larger than 16 MiB"),
     ] {
         assert_says(&call_in(&folder("deep", &[("a.md", &page)]), "test @a.md"), code, part);
     }
-    assert_says(&call(&["run", "-"], &"#".repeat(9 << 20)), UNREADABLE, "larger than 8 MB");
+    assert_says(&call(&["run", "-"], &"#".repeat(9 << 20)), UNREADABLE, "larger than 8 MiB");
 }
 
 #[test]

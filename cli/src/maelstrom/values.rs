@@ -90,9 +90,11 @@ impl Nemeses {
     /// Fails if one of them cannot be applied to a real process.
     pub fn check_for_processes(&self) -> Result<(), &'static str> {
         if self.has_crashes {
-            Err("--nemesis crash needs the simulated disk of a WASI module; use kill instead")
+            Err(
+                "--nemesis crash needs the simulated disk, which real processes lack; use kill instead",
+            )
         } else if self.has_disk_faults {
-            Err("--nemesis disk needs the simulated disk of a WASI module")
+            Err("--nemesis disk needs the simulated disk, which real processes lack")
         } else if cfg!(windows) && self.drawn.contains(&Nemesis::Pause) {
             Err("processes cannot be paused on Windows")
         } else {

@@ -102,6 +102,7 @@ fn subjects(metric: Metric) -> String {
     let parts = kinds(|kind| measures(kind, Subject::Part(0)));
     match [Subject::Whole, Subject::Call(0, 0)].map(|it| measures(PartKind::Service, it)) {
         [_, true] => "any".into(),
+        [true, _] if parts.is_empty() => "the whole system".into(),
         [true, _] => format!("the whole system; {parts}"),
         _ => parts,
     }
