@@ -147,6 +147,13 @@ fn the_classic_bugs_have_their_key_steps() {
     assert_eq!(sentences(storm.causes().unwrap()).len(), 2, "the pause and the violation");
 }
 
+#[test]
+fn a_needless_fault_is_no_step_even_if_the_explanation_cites_it() {
+    let run = played(&format!("{}\nat 0s step n1 by 1us\n", scenario("later-but-unknown")));
+    let all = sentences(run.causes().unwrap());
+    assert!(all.iter().all(|it| !it.contains("1us")), "{all:#?}");
+}
+
 /// Measures how often the steps show the bug, and the instants that the explanation cites. The truth
 /// about the bug is where the run parts from a second one without it.
 #[test]

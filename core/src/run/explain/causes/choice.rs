@@ -62,7 +62,7 @@ pub(super) fn choose<'a>(
     chooser.add_bug(past);
     failure.cited.iter().for_each(|&id| chooser.add_cited(id));
     for id in instants::cited(run, &chooser.phrases, failure, past) {
-        chooser.add(chooser.most_telling(id));
+        chooser.add_unless_needless(chooser.most_telling(id));
     }
     let operations = messages::Operations::cited(run, failure);
     for (id, sentence) in
@@ -130,6 +130,14 @@ impl<'a> Chooser<'a> {
                 text,
                 changes::of(self.run, id, &event) + &changes::unsynced(self.run, id),
             );
+        }
+    }
+
+    /// A protocol's explanation may blame a fault that a replay has shown to be needless.
+    fn add_unless_needless(&mut self, id: EventId) {
+        let fault = self.run.trace.get(id).and_then(|event| self.fault_of(id, &event));
+        if fault.is_none_or(|it| it.need != Need::Needless) {
+            self.add(id);
         }
     }
 
