@@ -16,7 +16,8 @@ jobs:
       fail-fast: false
       matrix:
         parts:
-          - rust long-rust go units command
+          - rust go units command
+          - long-rust
           - scripts package browser firefox
           - webkit
           - sweeps fuzzers
@@ -26,7 +27,7 @@ jobs:
           - installs
           - selection
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
