@@ -103,7 +103,7 @@ commands! {
         Silent = Behaviour::Silent.command("The general sends nothing."),
         Lies = Behaviour::Lies.command("The general always sends the opposite order."),
         Equivocates = Behaviour::Equivocates.command(
-            "The general says “retreat” to n2, n4 and so on, and “attack” to the others."),
+            "The general says “retreat” to even-numbered nodes, and “attack” to the others."),
         Replays = Behaviour::Replays.command(
             "The general repeats the commander's order in every round, and sends it twice."),
         SaysBoth = command("traitor-says-both", &[], "Traitor: send both orders",

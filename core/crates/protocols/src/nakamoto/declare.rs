@@ -112,7 +112,7 @@ rules! {
         SameRules = bug(
             "two-rule-sets",
             "Use the same rules everywhere",
-            "n2, n4 and so on run an old version, which rejects blocks with more than one payment.",
+            "Even-numbered nodes run old code, which rejects blocks with more than one payment.",
             "BIP 50, the Bitcoin fork of March 2013",
         ),
     }

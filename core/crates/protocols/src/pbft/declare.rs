@@ -167,7 +167,7 @@ commands! {
              a view change."),
         Equivocates = Behaviour::Equivocates.command(
             "The replica votes for whatever each peer votes for. As primary, it proposes a \
-             different request to n2, n4 and so on."),
+             different request to even-numbered nodes."),
         Replays = Behaviour::Replays.command(
             "The replica follows the protocol, but also resends old messages, its own and others'."),
     }
