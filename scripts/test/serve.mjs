@@ -16,7 +16,8 @@ const serve = sirv(process.env["SITE_FOLDER"] ?? join(ROOT, "dist"), {
   setHeaders(response, path) {
     // Static hosts send this too. A sandboxed frame has no origin of its own.
     response.setHeader("access-control-allow-origin", "*");
-    if (path.startsWith("/assets/") && response.req.headers.cookie?.includes(CACHE_COOKIE))
+    // All else is `no-store`. Chromium may report such a stream as aborted after reading all of it.
+    if (path.includes("/assets/") && response.req.headers.cookie?.includes(CACHE_COOKIE))
       response.setHeader("cache-control", "max-age=31536000, immutable");
   },
 });
