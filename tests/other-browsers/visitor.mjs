@@ -98,12 +98,16 @@ export class Visitor {
   /** Plays a scenario up to a time, and reports whether it has this digest.
    * @param {string} what @param {{ text: string, timeUs: number, digest: string }} run */
   async expectDigest(what, { text, timeUs, digest }) {
-    await this.browser.evaluate(
-      `(${PLAYER}.scenario = ${JSON.stringify(text)}, ${PLAYER}.time = ${timeUs})`,
-    );
+    await this.browser.evaluate(`(
+      window.playerError = "",
+      ${PLAYER}.onerror = (event) => { window.playerError ||= event.detail.message; },
+      ${PLAYER}.scenario = ${JSON.stringify(text)},
+      ${PLAYER}.time = ${timeUs}
+    )`);
     await this.expect(`${digest} ${what}`, `${PLAYER}.digest === "${digest}"`).catch(async () => {
       const found = String(await this.browser.evaluate(`${PLAYER}.digest`));
-      this.report(false, `${what}: the digest is ${found} instead of ${digest}`);
+      const error = String(await this.browser.evaluate("window.playerError"));
+      this.report(false, `${what}: the digest is "${found}" instead of "${digest}". ${error}`);
     });
   }
 }
