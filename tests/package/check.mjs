@@ -26,8 +26,8 @@ function pack(folder) {
   const args = ["pack", join(ROOT, "package"), "--pack-destination", folder, "--json"];
   const packed = output("npm", args);
   if (packed === undefined) throw new Failure("npm cannot pack the package");
-  /** @type {[{ filename: string, size: number }]} */
-  const [{ filename, size }] = JSON.parse(packed);
+  // npm 12 prints an object keyed by package name, and earlier versions print an array.
+  const [{ filename, size }] = Object.values(JSON.parse(packed));
   console.log(`${filename}: ${Math.round(size / 1000)} kB`);
   return join(folder, filename);
 }
