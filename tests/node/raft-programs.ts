@@ -149,6 +149,17 @@ const RARE_REPORTS: Edits = [
     reported = role + commitIndex;`,
   ],
 ];
+/** All nodes stand in the first election. So its voters change their role, which hides that only such
+ * changes are reported. */
+const ROLES_AFTER_SPLIT_VOTE: Edits = [
+  ["let heartbeatTimer;", "let heartbeatTimer, reported;"],
+  [TIMEOUT, `term === 0 ? ELECTION_TIMEOUT_MS : ${TIMEOUT}`],
+  [
+    REPORT,
+    `if (reported !== role) console.error("raft-state", JSON.stringify({ term, role }));
+    reported = role;`,
+  ],
+];
 /** A candidate reports a higher term before it reports that it has stepped down. */
 const EAGER_REPORTS: Edits = [
   ["      term = body.term;", 'term = body.term; if (role !== "leader") report();'],
@@ -172,6 +183,7 @@ export const QUIRKS: [string, Edits[]][] = [
   ["reports from a timer", [POLLED_REPORTS, NO_OP]],
   ["reports after the sync", [REPORTS_AFTER_SYNC]],
   ["rare reports", [RARE_REPORTS]],
+  ["reports of new roles alone, after a split vote", [ROLES_AFTER_SPLIT_VOTE]],
   ["a report after every assignment", [EAGER_REPORTS]],
   ["no reports", [SILENT, NO_OP]],
   ["no election on a single node", [NEVER_ALONE]],

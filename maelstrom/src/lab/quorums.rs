@@ -56,6 +56,9 @@ pub struct Quorums {
     told: BTreeMap<NodeId, (NodeId, u64)>,
     /// The first node whose report has come late.
     laggard: Option<NodeId>,
+    /// Whether a follower has reported a new term. An election does not prove that followers do:
+    /// after a split vote, each voter also has a new role to report.
+    reports_terms: bool,
     votes: Record,
     copies: Record,
     /// How many restarts and removals of entries have been judged.
@@ -75,12 +78,15 @@ impl Quorums {
             );
         } else if let Some(name) = self.laggard.map(|it| config.name(it)) {
             return Judgement::not_judged(&format!("{name} does not report its changes at once"));
-        } else if record.doubt.is_some() {
+        } else if record.doubt.is_some() || self.copies.doubt.is_some() {
             return Judgement::not_judged(
                 "the reports have shown no majority from the start, and may be incomplete",
             );
         }
         match check {
+            check::VOTES if self.votes.obeyed > 1 && !self.trusts(check, config) => {
+                Judgement::not_judged("no follower has reported a new term")
+            }
             check::VOTES => Judgement::of(
                 self.votes.obeyed.saturating_sub(1),
                 "change of leader",
@@ -100,12 +106,13 @@ impl Quorums {
     }
 
     fn trusts(&self, check: u8, config: &Config) -> bool {
-        let (record, least) =
-            if check == check::VOTES { (&self.votes, 1) } else { (&self.copies, TRUSTED_COMMITS) };
-        !config.is_real()
-            && self.laggard.is_none()
-            && record.doubt.is_none()
-            && record.obeyed >= least
+        let has_obeyed = if check == check::VOTES {
+            let shows_voters = self.reports_terms || config.nodes == 1;
+            shows_voters && self.votes.doubt.is_none() && self.votes.obeyed > 0
+        } else {
+            self.copies.obeyed >= TRUSTED_COMMITS
+        };
+        has_obeyed && !config.is_real() && self.laggard.is_none() && self.copies.doubt.is_none()
     }
 
     /// A breach that was not reported, but that could explain a violation of this check.
@@ -159,6 +166,8 @@ impl Quorums {
         if change.is_by_timer && !change.is_first && (has_followed || is_first_win) {
             self.laggard.get_or_insert(node);
         }
+        let stays_follower = !change.is_first && [before.role, state.role] == [Role::Follower; 2];
+        self.reports_terms |= stays_follower && state.term > before.term;
         self.note_term(node, change, now_us);
         if is_elected {
             let checked = self.election(node, before, state, config);
