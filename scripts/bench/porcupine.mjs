@@ -25,11 +25,10 @@ const said = (command, words) =>
   output(command, words) ?? fail(`this fails: ${command} ${words.join(" ")}`);
 
 if (output("go", ["version"]) === undefined) fail("Go 1.20 or later is needed: https://go.dev/dl");
-const folder = resolve(
-  process.argv[2] ??
-    process.env["PORCUPINE"] ??
-    JSON.parse(said("go", ["mod", "download", "-json", MODULE])).Dir,
-);
+const download = () =>
+  output("go", ["mod", "download", "-json", MODULE]) ??
+  fail(`Go could not download ${MODULE}. Clone that version, and set PORCUPINE to its folder.`);
+const folder = resolve(process.argv[2] ?? process.env["PORCUPINE"] ?? JSON.parse(download()).Dir);
 
 /** Porcupine's benchmarks fail unless it comes to the verdict that they name. */
 const source = readFileSync(join(folder, "porcupine_test.go"), "utf8");
