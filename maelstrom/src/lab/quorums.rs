@@ -19,6 +19,8 @@ use std::collections::BTreeMap;
 
 /// How many commits must have had a visible majority before one without it is a violation.
 const TRUSTED_COMMITS: u64 = 5;
+/// The lab cannot tell a missing vote or copy from a missing report of it.
+const CAVEAT: &str = "That is a bug, unless a node answered before it reported its new state.";
 
 /// A node's first report of a term.
 #[derive(Clone)]
@@ -78,7 +80,12 @@ impl Quorums {
             );
         } else if let Some(name) = self.laggard.map(|it| config.name(it)) {
             return Judgement::not_judged(&format!("{name} does not report its changes at once"));
-        } else if record.doubt.is_some() || self.copies.doubt.is_some() {
+        } else if let Some(doubt) = &record.doubt
+            && matches!(check, check::VOTES | check::COPIES)
+        {
+            let statement = &doubt.finding.statement;
+            return Judgement::not_judged(&format!("by the reports, {statement} {CAVEAT}"));
+        } else if self.copies.doubt.is_some() {
             return Judgement::not_judged(
                 "the reports have shown no majority from the start, and may be incomplete",
             );
@@ -188,7 +195,7 @@ impl Quorums {
         let record = if check == check::VOTES { &mut self.votes } else { &mut self.copies };
         match checked {
             Ok(()) => record.obeyed += 1,
-            Err(breach) if is_trusted => return Err(breach),
+            Err(breach) if is_trusted => return Err(breach.and(CAVEAT)),
             Err(breach) => _ = record.doubt.get_or_insert(breach),
         }
         Ok(())

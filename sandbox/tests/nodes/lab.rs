@@ -12,6 +12,7 @@ const REFERENCE: &str = include_str!("../../../maelstrom/lab/raft.js");
 const THREE_NODES: &str = "protocol raft-lab\nlatency 5ms\nend 15s";
 /// The five properties of figure 3, and the two rules about majorities.
 const REPORTED: std::ops::RangeInclusive<u8> = 4..=10;
+const VOTES: u8 = 9;
 
 fn run(scenario: &str, program: &str) -> Run {
     set_sandbox(javascript::sandbox().expect("a JavaScript engine"));
@@ -83,6 +84,39 @@ fn a_rule_is_judged_when_it_is_broken() {
     assert_fails(old_terms, "Commit quorum", "no entry of the leader's own term");
     let forgetful = mutant("crash-all", "  node.disk.append({ from, entries });", "");
     assert_fails(forgetful, "Persistent state", "restarted without its entry at index 1");
+}
+
+#[track_caller]
+fn assert_votes_not_judged(mut run: Run, words: &str) {
+    assert_passes(&mut run);
+    let judgement = run.world().last_judgement(VOTES);
+    assert!(
+        matches!(&judgement, Judgement::NotJudged(why) if why.contains(words)),
+        "{judgement:?}"
+    );
+}
+
+#[test]
+fn votes_are_not_judged_until_a_follower_reports_a_term() {
+    // All followers time out together, so every voter has been a candidate.
+    let split = mutant("crash-leader", "Math.random()", "(role === 'candidate') * Math.random()");
+    assert_votes_not_judged(split, "no follower has reported a new term");
+}
+
+#[test]
+fn a_doubtful_first_election_is_described() {
+    let hasty = mutant("crash-leader", "  countVote(node.nodeId());", "  becomeLeader();");
+    assert_votes_not_judged(hasty, "became the leader of term 1 with one vote of 3");
+}
+
+#[test]
+fn a_missing_report_is_named_as_a_possible_cause() {
+    let quiet = mutant(
+        "crash-leader",
+        "console.error",
+        "if (term < 2 || role !== 'follower') console.error",
+    );
+    assert_fails(quiet, "Election quorum", "unless a node answered before it reported");
 }
 
 #[test]
