@@ -178,6 +178,12 @@ impl Quorums {
         self.note_term(node, change, now_us);
         if is_elected {
             let checked = self.election(node, before, state, config);
+            if checked.is_err()
+                && before.role == Role::Candidate
+                && self.has_heard_too_few(node, config)
+            {
+                return checked;
+            }
             self.count(check::VOTES, checked, config)?;
         }
         if state.committed() as u64 > safety.committed() {
@@ -224,6 +230,14 @@ impl Quorums {
 
     fn has_heard(&self, node: NodeId, peer: NodeId, since_us: u64) -> bool {
         self.heard_us.get(&(node, peer)).is_some_and(|sent_us| *sent_us >= since_us)
+    }
+
+    /// Whether the nodes that it has ever heard from make no majority with it. No missing report can
+    /// explain a win then, so even a first election is judged.
+    fn has_heard_too_few(&self, node: NodeId, config: &Config) -> bool {
+        let heard =
+            (0..config.nodes).map(NodeId).filter(|it| *it == node || self.has_heard(node, *it, 0));
+        !config.is_real() && !is_majority(heard.count(), config)
     }
 
     fn abstention(&self, voter: NodeId, candidate: NodeId, state: &State) -> Option<Abstention> {

@@ -98,15 +98,29 @@ fn assert_votes_not_judged(mut run: Run, words: &str) {
 
 #[test]
 fn votes_are_not_judged_until_a_follower_reports_a_term() {
-    // All followers time out together, so every voter has been a candidate.
-    let split = mutant("crash-leader", "Math.random()", "(role === 'candidate') * Math.random()");
+    // After each start, all nodes time out together, so every voter has been a candidate.
+    let split = mutant("crash-all", "Math.random()", "(role === 'candidate' ? Math.random() : 0)");
     assert_votes_not_judged(split, "no follower has reported a new term");
 }
 
 #[test]
 fn a_doubtful_first_election_is_described() {
-    let hasty = mutant("crash-leader", "  countVote(node.nodeId());", "  becomeLeader();");
-    assert_votes_not_judged(hasty, "became the leader of term 1 with one vote of 3");
+    let appointed = mutant(
+        "crash-leader",
+        "  recover();",
+        "recover(); if (node.nodeId() === 'n0') { term = 1; becomeLeader(); }",
+    );
+    assert_votes_not_judged(appointed, "n0 became the leader of term 1 with one vote of 3");
+}
+
+#[test]
+fn half_of_the_votes_do_not_win_even_the_first_election() {
+    let program = REFERENCE.replace("count > node", "count >= node");
+    for (nodes, words) in [(2, "one vote of 2"), (4, "2 votes of 4"), (8, "4 votes of 8")] {
+        let scenario = format!("protocol raft-lab\nnodes {nodes}\nlatency 2ms..8ms\nend 15s");
+        assert_fails(run(&scenario, &program), "Election quorum", words);
+        assert_passes(&mut run(&scenario, REFERENCE));
+    }
 }
 
 #[test]
