@@ -84,7 +84,7 @@ test("a failure is shrunk, and opens at its violation with a hint and the roles"
   await openPage(page, "./#course/raft-lab-elections/2");
   await write(
     page,
-    program("2-elections").replace("isMajority(votes.size)", "true").replace("Math.random()", "0"),
+    program("2-elections").replace(" && body.granted", "").replace("Math.random()", "0"),
   );
   await button(page, "Test all seeds").click();
   await expect(verdict(page)).toContainText("Seed 1 does not pass. It was shrunk");
