@@ -4,7 +4,8 @@
 //! The lab cannot read messages. It takes a node to have confirmed whatever it had reported when it
 //! sent a message that has arrived. That is sound only if a program reports each change before it sends
 //! what follows from it. So a rule is judged only after the program has been seen to obey it, and not
-//! once a report has come late.
+//! once a report has come late. The exception is a candidate that wins before it has ever heard from a
+//! majority, which no missing report can explain.
 
 use super::declare::check;
 use super::hints::{Diagnosis, Rule, list};
@@ -232,8 +233,7 @@ impl Quorums {
         self.heard_us.get(&(node, peer)).is_some_and(|sent_us| *sent_us >= since_us)
     }
 
-    /// Whether the nodes that it has ever heard from make no majority with it. No missing report can
-    /// explain a win then, so even a first election is judged.
+    /// Whether this node and all peers that it has ever heard from are fewer than a majority.
     fn has_heard_too_few(&self, node: NodeId, config: &Config) -> bool {
         let heard =
             (0..config.nodes).map(NodeId).filter(|it| *it == node || self.has_heard(node, *it, 0));
