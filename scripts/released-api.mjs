@@ -23,7 +23,7 @@ const CRATES = [
   "-sandbox",
   "-test",
 ].map((suffix) => `happens-before${suffix}`);
-const SOURCES = ["core", "histories", "maelstrom", "sandbox", "harness", "cli/src", "web"];
+const SOURCES = ["core", "histories", "maelstrom", "sandbox", "harness/src", "cli/src", "web"];
 const FEATURES = "happens-before/serde,happens-before-histories/clap";
 
 const API = join(COMPAT, "api");

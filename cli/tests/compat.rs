@@ -37,6 +37,39 @@ fn a_stored_scenario_gives_the_digest_of_its_recording() {
 }
 
 #[test]
+fn a_stored_design_that_crashes_under_load_keeps_its_digest() {
+    let design = "stored-605aec2d/design.hb";
+    let digest = output(command().arg("digest").arg(stored(design)));
+    assert!(read(design).starts_with(&format!("# digest: {}\n", digest.trim())), "{digest}");
+}
+
+#[test]
+fn a_released_varied_run_keeps_its_scenario() {
+    let broadcast = "-w broadcast --node-count 3 --time-limit 4 --nemesis partition,pause";
+    for (program, flags, run) in [
+        ("broadcast", broadcast, "1.1"),
+        ("broadcast", broadcast, "18.3"),
+        ("raft", "--challenge raft-5", "6.1"),
+    ] {
+        let folder = tempfile::tempdir().expect("a folder");
+        let mut test = command();
+        test.current_dir(&folder).args(["maelstrom", "test", "--seed", run, "--bin"]);
+        output(test.arg(stored(&format!("programs-605aec2d/{program}.js"))).args(flags.split(' ')));
+        let folders = |path: PathBuf| {
+            let entries = path.read_dir().expect("a folder").map(|it| it.expect("an entry"));
+            entries.filter(|it| it.file_type().is_ok_and(|kind| kind.is_dir())).map(|it| it.path())
+        };
+        let results = folders(folder.path().join("store")).flat_map(folders).next();
+        let scenario = fs::read_to_string(results.expect("results").join("scenario.hb"));
+        let scenario = scenario.expect("a scenario");
+        // The program is stored once, and not again in each scenario.
+        let lines = scenario.split_inclusive('\n').filter(|line| !line.starts_with('|'));
+        let name = format!("varied-605aec2d/{program}-{run}.hb");
+        assert_eq!(lines.collect::<String>(), read(&name), "{name}");
+    }
+}
+
+#[test]
 fn a_stored_sweep_resumes_without_running_its_seeds_again() {
     for (name, seeds) in [("stored/stored", "0..20"), ("stored-7387fcc0/design", "0..10")] {
         let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stored-sweep.jsonl");

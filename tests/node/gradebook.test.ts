@@ -167,6 +167,7 @@ test.each(sample(lessons, 8))(
 test.each([
   ["7387fcc0", 44, []],
   ["23ff923f", 47, ["solution"]],
+  ["605aec2d", 6, ["failed"]],
 ])("a progress file of %s has its %i verified answers", async (release, verified, others) => {
   const content = readFileSync(`tests/compat/stored-${release}/progress.json`, "utf8");
   const gradebook = new Gradebook(lessons);

@@ -46,6 +46,7 @@ test("the saved program opens", async () => {
 test.each([
   ["7387fcc0", 44],
   ["23ff923f", 48],
+  ["605aec2d", 7],
 ])(
   "a progress file of %s is imported with its %i tasks and its predictions",
   async (release, count) => {
@@ -59,16 +60,28 @@ test.each([
   },
 );
 
-test("the storage of 23ff923f has the tasks and predictions of its progress file", async () => {
-  const storage = json("tests/compat/stored-23ff923f/local-storage.json");
+test.each([
+  ["23ff923f", 48],
+  ["605aec2d", 7],
+])("the storage of %s has the %i tasks and the predictions of its file", async (release, count) => {
+  const storage = json(`tests/compat/stored-${release}/local-storage.json`);
   const { collect, progress, stored } = await openBrowser(new Map(Object.entries(storage)));
   const { predictions, tasks: proofs } = collect(lessons, "");
-  const exported = json("tests/compat/stored-23ff923f/progress.json");
+  const exported = json(`tests/compat/stored-${release}/progress.json`);
   expect(Object.fromEntries(predictions)).toEqual(exported.predictions);
-  expect([...proofs.values()].filter(Boolean)).toHaveLength(48);
+  expect([...proofs.values()].filter(Boolean)).toHaveLength(count);
   const predicted = lessons.filter(({ name }) => predictions.has(name));
   expect(predicted.filter((it) => !progress.isDone(it) || progress.answerTo(it) < 0)).toEqual([]);
   expect(Object.fromEntries(stored)).toEqual(storage);
+});
+
+test("the storage of 605aec2d keeps the answers to its questions, and the one to ask again", async () => {
+  const storage = json("tests/compat/stored-605aec2d/local-storage.json");
+  const { collect } = await openBrowser(new Map(Object.entries(storage)));
+  const answers = [...collect(lessons, "").tasks.values()].flatMap((proof) => proof?.answer ?? []);
+  expect(answers).toEqual(["It keeps sending its request", "All six"]);
+  const { missedAmong } = await import("../../web/site/course/review.js");
+  expect(missedAmong(lessons).map(({ name }) => name)).toEqual(["idempotency"]);
 });
 
 test("every released address opens the step that has its tasks", () => {

@@ -1,6 +1,6 @@
 //! The typed form of a scenario, and the released syntax tree that it converts to and from.
 
-use crate::test_seeds::random_seeds;
+use crate::test_seeds::test_seeds;
 use happens_before::catalogue::CATALOGUE;
 use happens_before::declare::{Declaration, Mode, Names, Suffix, Vocabulary};
 use happens_before::explore::{liveness_test, random_run};
@@ -38,7 +38,10 @@ fn the_catalogue_and_the_stored_files_survive_the_round_trip() {
         assert_round_trip(&parse(&file.text, VOCABULARIES).expect(&context), &context);
     }
     let mut unread = Vec::new();
-    for path in files_under(&root().join("tests/compat"), "hb") {
+    // The varied runs are all of users' programs.
+    let varied = root().join("tests/compat/varied-605aec2d");
+    let files = files_under(&root().join("tests/compat"), "hb");
+    for path in files.into_iter().filter(|path| !path.starts_with(&varied)) {
         match parse(&fs::read_to_string(&path).unwrap(), VOCABULARIES) {
             Ok(scenario) => assert_round_trip(&scenario, &path.display().to_string()),
             Err(_) => unread.push(path.file_name().unwrap().to_owned()),
@@ -55,7 +58,7 @@ fn the_catalogue_and_the_stored_files_survive_the_round_trip() {
 #[test]
 fn random_scenarios_of_every_protocol_survive_the_round_trip() {
     for protocol in VOCABULARIES.iter().map(|it| it.declaration.name) {
-        for seed in random_seeds(0..if protocol == "system" { 200 } else { 6 }) {
+        for seed in test_seeds(if protocol == "system" { 200 } else { 6 }) {
             let (scenario, context) =
                 (random_run(protocol, seed, &[]), format!("{protocol} {seed}"));
             assert_round_trip(&scenario, &context);

@@ -424,6 +424,7 @@ fn released_recordings_open_with_all_their_events_and_diagrams() {
         include_str!("../compat/stored-5bf15d32/write-skew.jsonl"),
         include_str!("../compat/stored-23ff923f/design.jsonl"),
         include_str!("../compat/stored-23ff923f/violation.jsonl"),
+        include_str!("../compat/stored-605aec2d/library.jsonl"),
     ] {
         let parse = |line| serde_json::from_str(line).expect("JSON");
         let lines: Vec<serde_json::Value> = file.lines().map(parse).collect();
@@ -446,8 +447,13 @@ fn released_recordings_open_with_all_their_events_and_diagrams() {
         assert!(compared > 0, "{title} has no diagram");
 
         recorded.seek(recorded.end_us());
-        let verdicts = serde_json::to_value(recorded.verdicts()).expect("JSON");
-        assert_eq!(verdicts, end["verdicts"], "{title}");
+        let mut verdicts = recorded.verdicts();
+        // A property of a library's test is stored only as a violation, and gains its verdict here.
+        if title == "tikv vote-not-saved" {
+            let own = verdicts.pop().expect("a verdict");
+            assert_eq!((&*own.plain, own.fails), ("One leader per term", true));
+        }
+        assert_eq!(serde_json::to_value(verdicts).expect("JSON"), end["verdicts"], "{title}");
     }
 }
 

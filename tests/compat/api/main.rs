@@ -13,3 +13,6 @@ mod release_7387fcc0;
 
 #[rustfmt::skip]
 mod release_23ff923f;
+
+#[rustfmt::skip]
+mod release_605aec2d;

@@ -1,0 +1,3 @@
+import { HappensBefore } from "./widget/element.js";
+export { HappensBefore };
+export { servedBeside } from "./shared/addresses.js";
