@@ -125,12 +125,21 @@ fn run_says_why_a_server_exits() {
     assert_says("run - --json", corrupt, HOLDS, "\"kind\": \"exit\"");
 }
 
-#[test]
-fn every_command_names_the_limit_that_stops_a_run() {
+fn assert_names_the_limit(line: &str) {
     let value = "v".repeat(60_000);
     let text = format!("protocol zab\nnodes 1\nlatency 1ms\nclient c1 every 10ms append x {value}");
+    assert_says(line, &text, UNKNOWN, "the limit of 4 MB of appended text");
+}
+
+#[test]
+fn run_names_the_limit_that_stops_it() {
+    assert_names_the_limit("run -");
+}
+
+#[test]
+#[ignore = "long"]
+fn every_other_command_names_the_limit_that_stops_a_run() {
     for line in [
-        "run -",
         "run - --json",
         "test -",
         "digest -",
@@ -139,7 +148,7 @@ fn every_command_names_the_limit_that_stops_a_run() {
         "sweep - --seeds 0..1",
         "explore - --seeds 0..1",
     ] {
-        assert_says(line, &text, UNKNOWN, "the limit of 4 MB of appended text");
+        assert_names_the_limit(line);
     }
 }
 

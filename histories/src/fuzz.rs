@@ -3,7 +3,7 @@
 
 use crate::causal::{self, causal};
 use crate::formats::{Format, Unreadable};
-use crate::test_seeds::random_seeds;
+use crate::test_seeds::{random_seeds, test_seeds};
 use crate::{Options, check, quorum};
 use happens_before_primitives::draw::{Purpose, below, draw};
 use std::fmt::Write;
@@ -329,7 +329,7 @@ fn run(seed: u64, cases: std::ops::Range<u64>) {
 
 #[test]
 fn corrupt_files_are_rejected_with_a_valid_line_number() {
-    run(1, random_seeds(0..3_000));
+    run(1, test_seeds(3_000));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 // Runs axe on every view and dialog, in both themes. A table lists them and how to open each.
 import type { Page } from "@playwright/test";
 import { axeViolations, inPlayer } from "./accessibility.js";
-import { openPage, PHONE, share, WIDE, type Player } from "./player.js";
+import { openPage, PHONE, variants, WIDE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 /** A view or dialog, and how to open it. Escape closes it unless `back` is given. */
@@ -118,7 +118,7 @@ async function complaints(page: Page, sight: string) {
   return (await axeViolations(page, part)).map(({ id, at }) => ({ sight, id, at }));
 }
 
-for (const [colorScheme, viewport] of share([
+for (const [colorScheme, viewport] of variants([
   ["light", WIDE],
   ["dark", PHONE],
 ] as const)) {
@@ -147,7 +147,7 @@ for (const [colorScheme, viewport] of share([
     expect(found).toEqual([]);
   });
 
-  test(`axe finds nothing on the home page: ${colorScheme}, ${viewport.width} wide`, async ({
+  test(`axe finds nothing on the home page: ${colorScheme}, ${viewport.width} wide @long`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport);

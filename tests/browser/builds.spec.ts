@@ -70,7 +70,7 @@ test("a failed download of another build can be tried again", async ({ page }) =
   await expectRunOf(page, WORK_QUEUE);
 });
 
-test("a single-file export includes the build that its scenario needs", async ({
+test("a single-file export includes the build that its scenario needs @long", async ({
   page,
   browser,
 }, info) => {
@@ -92,7 +92,9 @@ test("a single-file export includes the build that its scenario needs", async ({
   await context.close();
 });
 
-test("a tag shows its picture and a progress bar while the engine loads", async ({ page }) => {
+test("a tag shows its picture and a progress bar while the engine loads @long", async ({
+  page,
+}) => {
   const tag = `<happens-before>${FALLBACK}<pre>${QUEUE}</pre></happens-before>`;
   const site = sirv("dist", { dev: true });
   let sendRest: (() => void) | undefined;
@@ -122,7 +124,7 @@ test("a tag shows its picture and a progress bar while the engine loads", async 
   server.close();
 });
 
-test("the playground names the scenario that it waits for, and hides the last picture", async ({
+test("the playground names the scenario that it waits for, and hides the last picture @long", async ({
   page,
 }) => {
   const held: Route[] = [];
@@ -158,7 +160,7 @@ test("from the first screen, the editor completes and suggests every protocol", 
   }).toPass();
 });
 
-test("from the first screen, the palette finds a new scenario by any protocol", async ({
+test("from the first screen, the palette finds a new scenario by any protocol @long", async ({
   page,
 }) => {
   await openPage(page, "./");

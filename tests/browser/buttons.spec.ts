@@ -57,7 +57,9 @@ test("a button changes the scenario, which can be shared and undone", async ({ p
   await expect(main(page, "Use five servers")).toBeVisible();
 });
 
-test("a button's action happens now, and replaces the usual button for it", async ({ page }) => {
+test("a button's action happens now, and replaces the usual button for it @long", async ({
+  page,
+}) => {
   await openScenario(page, CLUSTER);
   await expect(main(page, "Pull the plug")).toHaveAttribute("aria-keyshortcuts", "C");
   await expect(main(page, "Crash n1")).toHaveCount(0);
@@ -69,7 +71,7 @@ test("a button's action happens now, and replaces the usual button for it", asyn
   await expect.poll(() => scenario(page)).toBe(CLUSTER);
 });
 
-test("buttons wait until the reader has seen every hint of a task", async ({ page }) => {
+test("buttons wait until the reader has seen every hint of a task @long", async ({ page }) => {
   const task = 'goal "Crash a server." answered 0 after 1 crash\n# hint: Any will do.\n';
   await openScenario(page, CLUSTER + task);
   const labels = /Use five servers|Pull the plug/;
@@ -100,7 +102,9 @@ test("a lesson offers no fix while that is the task", async ({ page }) => {
   await expect(main(page, "Fix it")).toBeVisible();
 });
 
-test("a button that changes the scenario waits for the answer to a question", async ({ page }) => {
+test("a button that changes the scenario waits for the answer to a question @long", async ({
+  page,
+}) => {
   const question = `at 10ms say "Look." ask "Are three enough?" "Yes" "No"
 at 20ms say "They are not." bears out "No" # point: n2
 `;

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { axeViolations } from "./accessibility.js";
-import { chooseFromMore, openPage, PHONE, type Player, share, WIDE } from "./player.js";
+import { chooseFromMore, openPage, PHONE, type Player, variants, WIDE } from "./player.js";
 import { openHost, RAFT, tagOf, timeOf } from "./tag.js";
 import { expect, test } from "./test.js";
 
@@ -29,10 +29,10 @@ const STALE_READ = readFileSync("tests/faults/files/own-stale-read.hb", "utf8");
 const inTag = (attributes: string, text: string) =>
   `<happens-before ${attributes}><pre>${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</pre></happens-before>`;
 
-for (const [name, viewport] of [
+for (const [name, viewport] of variants([
   ["a laptop", WIDE],
   ["a phone", PHONE],
-] as const) {
+] as const)) {
   test(`on ${name} the steps open the sequence, which moves the clock and keeps its headline`, async ({
     page,
   }) => {
@@ -53,7 +53,7 @@ for (const [name, viewport] of [
   });
 }
 
-test("the steps do not outlive a change of the scenario", async ({ page }) => {
+test("the steps do not outlive a change of the scenario @long", async ({ page }) => {
   await openAt(page, "ack-before-work", VIOLATION_US);
   await button(page, BUG).click();
   await expect.poll(() => timeOf(page)).toBe(162_000);
@@ -96,14 +96,14 @@ test("in the widget the steps open the sequence in place of the stage", async ({
   await expect(page.locator("happens-before .ring")).toBeVisible();
 });
 
-test("a tag can show the sequence of a run without a violation", async ({ page }) => {
+test("a tag can show the sequence of a run without a violation @long", async ({ page }) => {
   const complaints = await openHost(page, inTag('view="sequence" at="1s"', RAFT));
   await expect(row(page, /receives “RequestVote”/).first()).toBeAttached();
   await expect(row(page, /^Step/)).toHaveCount(0);
   expect(complaints).toEqual([]);
 });
 
-test("heartbeats are drawn on request", async ({ page }) => {
+test("heartbeats are drawn on request @long", async ({ page }) => {
   await openAt(page, "partitions-by-key", 1_127_000);
   const dots = page.locator(".hb-routine");
   await expect(page.locator("[data-node=n2]")).toBeVisible();
@@ -113,13 +113,13 @@ test("heartbeats are drawn on request", async ({ page }) => {
   await expect(page.locator(".ring [data-key=key]")).toContainText("heartbeat");
 });
 
-for (const [name, timeMs] of share([
+for (const [name, timeMs] of [
   ["coordinated-omission", 5_500],
   ["breaker-slow-calls", 5_045],
   ["errors-look-fast", 6_000],
   ["write-predicate", 525],
-] as const)) {
-  test(`the long caption of ${name} ends above the picture`, async ({ page }) => {
+] as const) {
+  test(`the long caption of ${name} ends above the picture @long`, async ({ page }) => {
     await page.setViewportSize(WIDE);
     await openAt(page, name, timeMs * 1_000);
     const overlap = async () => {

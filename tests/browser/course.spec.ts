@@ -110,7 +110,7 @@ test("a lesson ends with its takeaway, real systems and what to read", async ({ 
   expect((await page.request.get(new URL("../icon.svg", model.url()).href)).ok()).toBe(true);
 });
 
-test("an optional lesson is marked, and an unsolved challenge hides its takeaway", async ({
+test("an optional lesson is marked, and an unsolved challenge hides its takeaway @long", async ({
   page,
 }) => {
   await page.goto("./#course");
@@ -140,7 +140,7 @@ test("passages move the picture, and follow it", async ({ page }) => {
   await expect(current(page)).toContainText("One of them has won the election.");
 });
 
-test("a passage shows the original run, and the reader's own is kept", async ({ page }) => {
+test("a passage shows the original run, and the reader's own is kept @long", async ({ page }) => {
   await openWholeLesson(page, "./#course/elections");
   await player(page).evaluate((element: Player) => element.apply("pause n1"));
   await expect(page.getByText("this passage may not match the picture")).toBeVisible();
@@ -152,7 +152,7 @@ test("a passage shows the original run, and the reader's own is kept", async ({ 
   await expect(current(page)).toContainText("Crash a server.");
 });
 
-test("the task stays in view beside the settings, clear of toasts", async ({ page }) => {
+test("the task stays in view beside the settings, clear of toasts @long", async ({ page }) => {
   await openPage(page, "./#course/failover-challenge");
   await page.getByRole("tab", { name: "Settings" }).click();
   const task = page.getByRole("region", { name: "Current task" });
@@ -163,7 +163,7 @@ test("the task stays in view beside the settings, clear of toasts", async ({ pag
   await expect(page.locator(".actions")).not.toContainText("Write");
 });
 
-test("a skip link leads to the player's controls", async ({ page }) => {
+test("a skip link leads to the player's controls @long", async ({ page }) => {
   await openPage(page, "./#course/elections");
   await page.keyboard.press("Tab");
   await expect(button(page, "Skip to the player's controls")).toBeFocused();
@@ -241,7 +241,7 @@ test("on a phone, a challenge gives hints and a solution, which is recorded as s
   await expect(challenge).not.toContainText("given solution");
 });
 
-test("a scenario outside the course has hints too, and its source gives nothing away", async ({
+test("a scenario outside the course has hints too, and its source gives nothing away @long", async ({
   page,
 }) => {
   await openPage(page, "./#leader-dies");
@@ -276,7 +276,7 @@ test("the glossary finds a synonym and links to lessons and scenarios", async ({
   await expect(page.locator(".toast")).toContainText("no lesson called “nothing”");
 });
 
-test("axe finds nothing in a lesson or on a page", async ({ page }) => {
+test("axe finds nothing in a lesson or on a page @long", async ({ page }) => {
   test.slow();
   const addresses = ["course/elections", "course", "scenarios/primary", "glossary", "about"];
   for (const address of [...addresses, "playlist"]) {

@@ -60,7 +60,7 @@ test("a phone without workers finds the capacity and shows the measurements", as
   expect(await dialog(page).evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
 });
 
-test("stopped work is marked as partial, and its workers end", async ({ page }) => {
+test("stopped work is marked as partial, and its workers end @long", async ({ page }) => {
   const long = DESIGN.replace("rate 20", "rate 5000").replace("40ms", "0ms").replace("5s", "3000s");
   await ask(page, long, "Find the bottleneck");
   await expect(dialog(page).getByRole("progressbar")).not.toHaveAttribute("value", "0");

@@ -34,7 +34,7 @@ test("a design challenge says what is unmet or forbidden, and accepts a solution
   await expect(page.locator(".task.done:visible")).toContainText("which is what leases prevent");
 });
 
-test("a hint selects the part that it names", async ({ page }) => {
+test("a hint selects the part that it names @long", async ({ page }) => {
   await openPage(page, "./#course/design-challenge");
   await page.locator(".task-text").first().click();
   await page.getByRole("button", { name: "Show a hint" }).click();

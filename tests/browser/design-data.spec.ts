@@ -101,7 +101,9 @@ test("the steps' menus make a refund, a transaction and an outbox", async ({ pag
   );
 });
 
-test("a take goes before the charge, and the banner opens the worst error", async ({ page }) => {
+test("a take goes before the charge, and the banner opens the worst error @long", async ({
+  page,
+}) => {
   await openPage(page, "./#design");
   await pauseAt(page, 0);
   for (const kind of ["Database", "Third party"])
@@ -123,7 +125,7 @@ test("a take goes before the charge, and the banner opens the worst error", asyn
   await expect(answers(page).locator(".key-history[open] summary")).toContainText("has been sold");
 });
 
-test("a cache that nothing fills gets a warning", async ({ page }) => {
+test("a cache that nothing fills gets a warning @long", async ({ page }) => {
   await openPage(page, "./#design");
   await pauseAt(page, 0);
   for (const kind of ["Database", "Cache"]) await button(group(page, "Add a part"), kind).click();
@@ -135,7 +137,7 @@ test("a cache that nothing fills gets a warning", async ({ page }) => {
   await expect(pane).not.toContainText("never filled");
 });
 
-test("a phone has a Why button, and compares with a saved shop that oversells", async ({
+test("a phone has a Why button, and compares with a saved shop that oversells @long", async ({
   page,
 }) => {
   await shopWithStock(page);

@@ -68,7 +68,7 @@ test("a design is saved, renamed, duplicated, exported, deleted and brought back
   await expect(title(page)).toBeFocused();
 });
 
-test("opening another design keeps yours, and can be undone", async ({ page }) => {
+test("opening another design keeps yours, and can be undone @long", async ({ page }) => {
   await open(page);
   await add(page, "Cache");
   const own = await scenario(page);
@@ -89,7 +89,9 @@ test("opening another design keeps yours, and can be undone", async ({ page }) =
   await expect(names(page)).toHaveText(["My system", "My system 2"]);
 });
 
-test("a run that is watched from the answers does not replace the design", async ({ page }) => {
+test("a run that is watched from the answers does not replace the design @long", async ({
+  page,
+}) => {
   await open(page);
   await add(page, "Database");
   const saved = await stored(page);
@@ -122,7 +124,9 @@ test("two tabs that change one design keep both versions", async ({ page, contex
   expect(parts.toSorted()).toEqual(["cache", "jobs"]);
 });
 
-test("full storage is reported, and deleting a damaged entry makes room", async ({ page }) => {
+test("full storage is reported, and deleting a damaged entry makes room @long", async ({
+  page,
+}) => {
   await open(page, "./#leader-dies");
   await page.evaluate(() => {
     let value = '{"name":"Cut off';
@@ -143,7 +147,7 @@ test("full storage is reported, and deleting a damaged entry makes room", async 
   expect(await stored(page)).toEqual([expect.stringContaining("part db database")]);
 });
 
-test("with blocked storage, designs last as long as the page, which warns before it closes", async ({
+test("with blocked storage, designs last as long as the page, which warns before it closes @long", async ({
   page,
 }) => {
   await page.addInitScript(() =>

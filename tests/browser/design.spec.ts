@@ -2,7 +2,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { axeViolations } from "./accessibility.js";
-import { chooseFromMore, LOOKS, openPage, PHONE, share, type Player } from "./player.js";
+import { chooseFromMore, LOOKS, openPage, PHONE, type Player, variants } from "./player.js";
 import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
@@ -132,7 +132,7 @@ test("a drag connects two parts, and the pane changes steps and calls", async ({
   await hasLine(page, "set app->db breaker on");
 });
 
-test("a box is moved by mouse and keys, and keeps its place and its name in a link", async ({
+test("a box is moved by mouse and keys, and keeps its place and its name in a link @long", async ({
   page,
   context,
 }) => {
@@ -167,7 +167,7 @@ test("a box is moved by mouse and keys, and keeps its place and its name in a li
   expect(await scenario(other)).not.toContain("# place:");
 });
 
-test("a worker calls back, and a call's timeout has a slider", async ({ page }) => {
+test("a worker calls back, and a call's timeout has a slider @long", async ({ page }) => {
   await newDesign(page, "Queue");
   await box(page, "worker").dragTo(box(page, "app"));
   await hasLine(page, "on worker jobs: work, call app callback");
@@ -235,7 +235,7 @@ test("a reload right after an edit keeps the edit", async ({ page }) => {
   await expect(button(pane(page), "db Database")).toBeVisible();
 });
 
-test("the editor follows the text, and waits while that has errors", async ({ page }) => {
+test("the editor follows the text, and waits while that has errors @long", async ({ page }) => {
   await newDesign(page);
   await box(page, "app").click();
   const type = async (line: string) => {
@@ -315,7 +315,7 @@ test.describe("on a phone", () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
   });
 
-  test("a finger moves the selected box, and the plots are above the Add row", async ({
+  test("a finger moves the selected box, and the plots are above the Add row @long", async ({
     page,
     context,
   }) => {
@@ -336,7 +336,7 @@ test.describe("on a phone", () => {
   });
 });
 
-for (const [colorScheme, viewport] of share(LOOKS))
+for (const [colorScheme, viewport] of variants(LOOKS))
   test(`axe finds nothing in the editor: ${colorScheme}, ${viewport.width} px`, async ({
     page,
   }) => {

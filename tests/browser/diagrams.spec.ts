@@ -103,7 +103,9 @@ test("at every caption a figure fits, and no text is overlapping, clipped, short
   expect(faults).toEqual([]);
 });
 
-test("screen readers reach the panels, and dragging across one does nothing", async ({ page }) => {
+test("screen readers reach the panels, and dragging across one does nothing @long", async ({
+  page,
+}) => {
   await openPage(page, "./#chosen-again");
   const player = page.locator("happens-before");
   const scenario = () => player.evaluate((element: Player) => element.scenario);

@@ -85,7 +85,7 @@ test.describe("a message in flight", () => {
     expect(await scenario(page)).toBe(before);
   });
 
-  test("is dropped by a drag off its path, or duplicated with a key or in the corner", async ({
+  test("is dropped by a drag off its path, or duplicated with a key or in the corner @long", async ({
     page,
   }) => {
     await openAt(page, FLYING_US);
@@ -164,7 +164,7 @@ test.describe("a node", () => {
     expect(await nodeAt(other, "n2")).toEqual(from);
   });
 
-  test("is moved by keyboard alone", async ({ page }) => {
+  test("is moved by keyboard alone @long", async ({ page }) => {
     await openAt(page, 660_000);
     const from = await nodeAt(page, "n4");
     const move = async () => {
@@ -187,7 +187,7 @@ test.describe("a node", () => {
     await expect(page.locator(`[data-node="n5"]`)).toBeFocused();
   });
 
-  test("stays where the arrow keys moved it after a click elsewhere", async ({ page }) => {
+  test("stays where the arrow keys moved it after a click elsewhere @long", async ({ page }) => {
     await openAt(page, 660_000);
     await page.keyboard.press("4");
     await page.getByRole("menuitem", { name: /^Move/ }).press("Enter");
@@ -199,7 +199,7 @@ test.describe("a node", () => {
     expect(await nodeAt(page, "n4")).toEqual(there);
   });
 
-  test("can be dragged by touch, and so can a message", async ({ browser }) => {
+  test("can be dragged by touch, and so can a message @long", async ({ browser }) => {
     const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
     const page = await context.newPage();
     await openAt(page, 440_000);
@@ -264,7 +264,7 @@ test.describe("a flag of the timeline", () => {
     expect(await player(page).evaluate((element: Player) => element.time)).toBe(900_000);
   });
 
-  test("is moved and removed by keyboard alone", async ({ page }) => {
+  test("is moved and removed by keyboard alone @long", async ({ page }) => {
     await openAt(page, 660_000);
     const before = await scenario(page);
     await flag(page).focus();
@@ -288,7 +288,7 @@ test.describe("a flag of the timeline", () => {
     expect(await scenario(page)).toBe(before.replace(/^at 900ms +crash leader\n/m, ""));
   });
 
-  test("on a phone is identified, moved and removed by taps, and dragged by touch", async ({
+  test("on a phone is identified, moved and removed by taps, and dragged by touch @long", async ({
     browser,
   }) => {
     const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });

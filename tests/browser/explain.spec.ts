@@ -72,7 +72,7 @@ test("an event shows its rule, its handler's source, its state changes and its c
   expect(await axeViolations(page, "happens-before")).toEqual([]);
 });
 
-test("a node shows what its last step changed, and a message shows why it was sent", async ({
+test("a node shows what its last step changed, and a message shows why it was sent @long", async ({
   page,
 }) => {
   await openAt(page, markOf("vote").timeUs);
@@ -111,7 +111,7 @@ test("the dialog explains why there is no leader and why a client has no reply",
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
-test("a long time without a leader is reported, with a link to the explanation", async ({
+test("a long time without a leader is reported, with a link to the explanation @long", async ({
   page,
 }) => {
   await openAt(page, 1_000_000);

@@ -69,7 +69,7 @@ test("a failing seed is found, its run is shrunk and opened, and undo restores t
   expect(await scenario(page)).toBe(BROKEN);
 });
 
-test("a search on correct code finds nothing until it is stopped", async ({ page }) => {
+test("a search on correct code finds nothing until it is stopped @long", async ({ page }) => {
   await openSearch(page, BROKEN.replace(" with bug vote-for-anyone", ""));
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("combobox", { name: "Faults" }).selectOption({ index: 2 });
@@ -82,7 +82,7 @@ test("a search on correct code finds nothing until it is stopped", async ({ page
   await expect(dialog).toContainText("that is not a proof");
 });
 
-test("without workers the search runs on the main thread", async ({ page }) => {
+test("without workers the search runs on the main thread @long", async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { Worker: undefined }));
   await page.setViewportSize(PHONE);
   await openSearch(page, BROKEN);

@@ -50,7 +50,7 @@ test("each item of a node's menu adds the matching line", async ({ page }) => {
   }
 });
 
-test("a fault says what it models, and when the protocol does not tolerate it", async ({
+test("a fault says what it models, and when the protocol does not tolerate it @long", async ({
   page,
 }) => {
   await openAt(page, 660_000);
@@ -67,7 +67,7 @@ test("a fault says what it models, and when the protocol does not tolerate it", 
   await expect(page.locator(".row.you .note")).toHaveText("not tolerated");
 });
 
-test("the keyboard enters and leaves submenus", async ({ page }) => {
+test("the keyboard enters and leaves submenus @long", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("2");
   await expect(page.getByRole("menuitem").first()).toBeFocused();
@@ -95,7 +95,7 @@ test("a link's loss rate can be set and reset", async ({ page }) => {
   expect(await scenario(page)).toContain("loss n1->n2 0%");
 });
 
-test("an active fault can be ended from the menu", async ({ page }) => {
+test("an active fault can be ended from the menu @long", async ({ page }) => {
   await openAt(page, 660_000);
   await apply(page, "slow n2 by 5ms", "drift n2 100ppm", "disk n2 full", "clog n1--n2");
   for (const [name, written] of [
@@ -110,7 +110,7 @@ test("an active fault can be ended from the menu", async ({ page }) => {
   }
 });
 
-test("a click on the background opens the network menu", async ({ page }) => {
+test("a click on the background opens the network menu @long", async ({ page }) => {
   await openAt(page, 660_000);
   const ring = await page.locator(".ring-box").boundingBox();
   if (!ring) throw new Error("there is no ring");
@@ -119,7 +119,7 @@ test("a click on the background opens the network menu", async ({ page }) => {
   expect(await scenario(page)).toContain("order fifo");
 });
 
-test("every fault has a name in the palette", async ({ page }) => {
+test("every fault has a name in the palette @long", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("n4 corrupted");
@@ -168,7 +168,7 @@ test("chaos can be added, changed, frozen without changing the run, and removed"
   expect(await scenario(page)).toBe(before);
 });
 
-test("hovering over a line shows what its fault models", async ({ page }) => {
+test("hovering over a line shows what its fault models @long", async ({ page }) => {
   await openAt(page, 660_000);
   const line = page.locator(".row", { hasText: "crash leader" });
   await line.hover();
@@ -179,7 +179,7 @@ test("hovering over a line shows what its fault models", async ({ page }) => {
   await expect(page.locator(".told")).toContainText("Raft tolerates this fault.");
 });
 
-test("on a phone each menu item shows what its fault models", async ({ browser }) => {
+test("on a phone each menu item shows what its fault models @long", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);
@@ -194,7 +194,7 @@ test("on a phone each menu item shows what its fault models", async ({ browser }
   await context.close();
 });
 
-test("a node's faults are drawn, included in its label, and explained on hover", async ({
+test("a node's faults are drawn, included in its label, and explained on hover @long", async ({
   page,
 }) => {
   await openAt(page, 560_000);
@@ -214,7 +214,7 @@ test("a node's faults are drawn, included in its label, and explained on hover",
   await expect(page.locator(".menu-now")).toContainText("n4, disk slow by 20ms");
 });
 
-test("a timeline flag shows what its fault models", async ({ page }) => {
+test("a timeline flag shows what its fault models @long", async ({ page }) => {
   await openAt(page, 560_000);
   const line = await page.locator(".timeline").boundingBox();
   if (!line) throw new Error("there is no timeline");

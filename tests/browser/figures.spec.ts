@@ -73,7 +73,7 @@ test("a figure is laid out again whenever its container changes size", async ({ 
   expect(await fit()).toMatchObject({ scrolls: false, isLegible: true });
 });
 
-test("each run of a comparison has a figure of its own size", async ({ page }) => {
+test("each run of a comparison has a figure of its own size @long", async ({ page }) => {
   await openFigure(page, EARLY_US);
   await page.keyboard.press("d");
   await expect(page.locator(".ring [data-node=b1]")).toHaveCount(2);
@@ -81,7 +81,7 @@ test("each run of a comparison has a figure of its own size", async ({ page }) =
     await expect.poll(() => measure(picture)).toEqual(REAL_SIZE);
 });
 
-test("a figure that cannot fit scrolls, and the keyboard brings a node into view", async ({
+test("a figure that cannot fit scrolls, and the keyboard brings a node into view @long", async ({
   page,
 }) => {
   await page.setViewportSize(PHONE);
@@ -99,7 +99,7 @@ test("a figure that cannot fit scrolls, and the keyboard brings a node into view
   }
 });
 
-test("a node's whole box is its target, and its focus ring", async ({ page }) => {
+test("a node's whole box is its target, and its focus ring @long", async ({ page }) => {
   await openFigure(page);
   const body = await boxOf(node(page, "b1").locator(".body rect").first());
   const ring = await boxOf(node(page, "b1").locator(".focus"));
@@ -144,7 +144,7 @@ test("a message is clicked by its label or its dot, and dropped by a drag", asyn
   expect(await scenario(page)).toMatch(/ drop b1->n1 /);
 });
 
-test("a link can be clicked anywhere along its arrow", async ({ page }) => {
+test("a link can be clicked anywhere along its arrow @long", async ({ page }) => {
   await openFigure(page, 0);
   // The points of each arrow that are outside every box.
   const points = await page.locator('[data-key="arrows"] path.hb-wire').evaluateAll((paths) =>
@@ -169,7 +169,7 @@ test("a link can be clicked anywhere along its arrow", async ({ page }) => {
   }
 });
 
-test("a line between two boxes partitions the network, and one across a panel does not", async ({
+test("a line between two boxes partitions the network, and one across a panel does not @long", async ({
   page,
 }) => {
   await openFigure(page);
@@ -198,7 +198,7 @@ test("screen readers get the figure's description instead of its parts", async (
 });
 
 for (const reducedMotion of ["no-preference", "reduce"] as const) {
-  test(`parts never slide after a seek, and during playback ${reducedMotion === "reduce" ? "not with reduced motion" : "they do"}`, async ({
+  test(`parts never slide after a seek, and during playback ${reducedMotion === "reduce" ? "not with reduced motion" : "they do"} @long`, async ({
     page,
   }) => {
     await page.emulateMedia({ reducedMotion });
@@ -219,7 +219,7 @@ for (const reducedMotion of ["no-preference", "reduce"] as const) {
   });
 }
 
-test("on a phone the figure fits, and a tap on a box opens its menu", async ({ browser }) => {
+test("on a phone the figure fits, and a tap on a box opens its menu @long", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openFigure(page, EARLY_US);
@@ -231,7 +231,7 @@ test("on a phone the figure fits, and a tap on a box opens its menu", async ({ b
   await context.close();
 });
 
-test("an exported picture has the layout of the page", async ({ page }) => {
+test("an exported picture has the layout of the page @long", async ({ page }) => {
   await openFigure(page);
   const places = await page
     .locator(".ring .hb-part")

@@ -1,7 +1,7 @@
 // Forking: the original run plays in sync beside the one that the user changes, and the page
 // reports where they diverge. Also the self-test, which checks that runs are deterministic.
 import type { Page } from "@playwright/test";
-import { openPage, PHONE, share, type Player, WIDE } from "./player.js";
+import { openPage, PHONE, type Player, variants, WIDE } from "./player.js";
 import { expect, test } from "./test.js";
 
 interface Hand extends Player {
@@ -13,7 +13,7 @@ const player = (page: Page) => page.locator("happens-before:not(.twin)");
 const twin = (page: Page) => page.locator("happens-before.twin");
 const digestOf = (element: Player) => element.digest;
 
-for (const viewport of share([WIDE, PHONE])) {
+for (const viewport of variants([WIDE, PHONE])) {
   test(`a fork shows where two runs diverge, ${viewport.width} wide`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await openPage(page);

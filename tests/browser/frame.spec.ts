@@ -53,7 +53,7 @@ test("it plays in a sandbox, reports events and obeys commands", async ({ page, 
   await say(page, { channel: "happens-before", type: "pause" });
 });
 
-test("a message that is not a command is ignored", async ({ page, baseURL }) => {
+test("a message that is not a command is ignored @long", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { at: "300ms" });
   await expect.poll(() => types(page)).toContain("ready");
   const hostile = [
@@ -87,7 +87,7 @@ test("commands from an origin that the URL does not name are ignored", async ({
   expect(await time(page)).toBe(300_000);
 });
 
-test("a damaged link is reported, and not played", async ({ page, baseURL }) => {
+test("a damaged link is reported, and not played @long", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { 1: "damaged" });
   await expect.poll(() => types(page)).toContain("resize");
   const errors = (await heard(page)).filter(({ type }) => type === "error");
@@ -102,7 +102,7 @@ test("an invalid scenario is reported, and never treated as markup", async ({ pa
   await expect(page.frameLocator("iframe").locator("img")).toHaveCount(0);
 });
 
-test("changing the frame's URL opens another run", async ({ page, baseURL }) => {
+test("changing the frame's URL opens another run @long", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { at: "300ms" });
   await expect.poll(() => types(page)).toContain("ready");
   await page.locator("iframe").evaluate((frame: HTMLIFrameElement) => {

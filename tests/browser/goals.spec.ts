@@ -43,7 +43,7 @@ test("a question holds the clock, and the run confirms the right answer", async 
   await expect(question).toHaveCount(0);
 });
 
-test("the user can play on without answering", async ({ page }) => {
+test("the user can play on without answering @long", async ({ page }) => {
   const question = await playToTheQuestion(page);
   await question.getByRole("button", { name: "Continue" }).click();
   await expect(question).toHaveCount(0);
@@ -95,7 +95,7 @@ async function openScenario(page: Page, text: string) {
   await expect(page.locator(".task").first()).toBeAttached();
 }
 
-test("a crash does not count as a partition, and the explanation follows the run", async ({
+test("a crash does not count as a partition, and the explanation follows the run @long", async ({
   page,
 }) => {
   await openScenario(page, STORE);
@@ -115,7 +115,9 @@ test("a crash does not count as a partition, and the explanation follows the run
   await expect(goals).toContainText("One cut link is a partition too.");
 });
 
-test("a late right answer counts, because the run is extended automatically", async ({ page }) => {
+test("a late right answer counts, because the run is extended automatically @long", async ({
+  page,
+}) => {
   await openScenario(page, STORE);
   await seek(page, 2_950_000);
   await apply(page, "partition n1 c1 | n2 c2");
@@ -136,7 +138,9 @@ goal "Try the links." after 9 crash
 `;
 
 for (const size of [WIDE, PHONE])
-  test(`a hint's link opens the control that it names, ${size.width} px wide`, async ({ page }) => {
+  test(`a hint's link opens the control that it names, ${size.width} px wide @long`, async ({
+    page,
+  }) => {
     await page.setViewportSize(size);
     await openScenario(page, LINKS);
     if (size === WIDE) await button(page, "Show the goal").click();

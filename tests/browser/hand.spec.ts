@@ -76,7 +76,7 @@ test("crashing a node from its menu adds a line, and undo removes it", async ({ 
   await expect(page.locator(`[data-node="n1"]`)).not.toHaveAttribute("aria-label", /down/);
 });
 
-test("the first action adds the line that its preview shows", async ({ page }) => {
+test("the first action adds the line that its preview shows @long", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   const action = page.locator(".actions button").first();
@@ -86,7 +86,7 @@ test("the first action adds the line that its preview shows", async ({ page }) =
   expect(await added(page, before)).toEqual([ghost]);
 });
 
-test("the bar does not change under the pointer", async ({ page }) => {
+test("the bar does not change under the pointer @long", async ({ page }) => {
   await openAt(page, 660_000);
   const first = page.locator(".actions button").first();
   const label = await first.textContent();
@@ -97,14 +97,14 @@ test("the bar does not change under the pointer", async ({ page }) => {
   await expect(first).not.toHaveText(label ?? "");
 });
 
-test("the bar does update eventually under a pointer that stays still", async ({ page }) => {
+test("the bar does update eventually under a pointer that stays still @long", async ({ page }) => {
   await openAt(page, 660_000);
   const first = page.locator(".actions button").first();
   await first.click();
   await expect(first).toHaveText(/^\s*Restart n3/);
 });
 
-test("typing in the scenario menu jumps to the next match", async ({ page }) => {
+test("typing in the scenario menu jumps to the next match @long", async ({ page }) => {
   await openPage(page);
   await page.getByRole("button", { name: /: open another scenario$/ }).click();
   await expect(page.getByRole("menuitem", { name: /^The leader dies/ })).toBeFocused();
@@ -112,7 +112,9 @@ test("typing in the scenario menu jumps to the next match", async ({ page }) => 
   await expect(page.getByRole("menuitem", { name: /^The Ricart-Agrawala/ })).toBeFocused();
 });
 
-test("shortcuts still work after clicking a button that then disappears", async ({ page }) => {
+test("shortcuts still work after clicking a button that then disappears @long", async ({
+  page,
+}) => {
   await openAt(page, 700_000);
   const before = await scenario(page);
   await page.getByRole("button", { name: "Fork" }).click();
@@ -159,7 +161,7 @@ test("everything is done by keyboard alone", async ({ page }) => {
   ]);
 });
 
-test("a check's status appears only once in its accessible text", async ({ page }) => {
+test("a check's status appears only once in its accessible text @long", async ({ page }) => {
   await openPage(page, "./#half-decides");
   await player(page).evaluate((element: Player) => element.pause());
   await expect(page.getByRole("button", { name: "Crash n1", exact: true })).toBeVisible();
@@ -169,7 +171,7 @@ test("a check's status appears only once in its accessible text", async ({ page 
   await expect(due).toHaveText(/^[^,]*not due yet\s*$/);
 });
 
-test("a node's menu shows its state", async ({ page }) => {
+test("a node's menu shows its state @long", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("2");
   await expect(page.getByRole("menuitem").first()).toBeFocused();
@@ -188,7 +190,7 @@ test("a message in flight can be dropped from the list", async ({ page }) => {
   expect(await added(page, before)).toEqual([expect.stringMatching(/drop \w+->\w+ \w+ #\d+$/)]);
 });
 
-test("a link is cut in one direction", async ({ page }) => {
+test("a link is cut in one direction @long", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   await page.keyboard.press("l");
@@ -206,7 +208,7 @@ test("every command has a name in the palette", async ({ page }) => {
   expect(await added(page, before)).toEqual([expect.stringMatching(/pause n4/)]);
 });
 
-test("single-letter keys can be switched off", async ({ page }) => {
+test("single-letter keys can be switched off @long", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   await page.keyboard.press("?");
@@ -244,7 +246,7 @@ test("a line dragged across the stage creates a partition, and Escape cancels it
   ]);
 });
 
-test("a click on the partition line heals it", async ({ page }) => {
+test("a click on the partition line heals it @long", async ({ page }) => {
   await openAt(page, 660_000);
   await player(page).evaluate((element: Player & { apply(action: string): void }) =>
     element.apply("partition n3 n4 | n1 n2 n5"),
@@ -257,7 +259,7 @@ test("a click on the partition line heals it", async ({ page }) => {
   expect(await added(page, before)).toEqual([expect.stringMatching(/ heal$/)]);
 });
 
-test("nodes move to their side with their targets, and move back after healing", async ({
+test("nodes move to their side with their targets, and move back after healing @long", async ({
   page,
 }) => {
   await openAt(page, 660_000);
@@ -293,7 +295,7 @@ async function wallEnd(page: Page) {
   return { x: right.x + right.width / 2, y: right.y + right.height / 2 };
 }
 
-test("dragging the end of a partition line changes the sides, and Escape cancels it", async ({
+test("dragging the end of a partition line changes the sides, and Escape cancels it @long", async ({
   page,
 }) => {
   await openAt(page, 660_000);
@@ -324,7 +326,7 @@ test("dragging the end of a partition line changes the sides, and Escape cancels
   ]);
 });
 
-test("the end of a partition line can be dragged by touch, without choosing a tool first", async ({
+test("the end of a partition line can be dragged by touch, without choosing a tool first @long", async ({
   browser,
 }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
@@ -349,7 +351,7 @@ test("the end of a partition line can be dragged by touch, without choosing a to
   await context.close();
 });
 
-test("a partition can be changed by keyboard alone, starting from its current sides", async ({
+test("a partition can be changed by keyboard alone, starting from its current sides @long", async ({
   page,
 }) => {
   await openAt(page, 660_000);
@@ -368,7 +370,7 @@ test("a partition can be changed by keyboard alone, starting from its current si
   ]);
 });
 
-test("the legend explains the symbols, on a phone too", async ({ browser }) => {
+test("the legend explains the symbols, on a phone too @long", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);
@@ -379,7 +381,7 @@ test("the legend explains the symbols, on a phone too", async ({ browser }) => {
   await context.close();
 });
 
-test("a line with all nodes on one side writes nothing", async ({ page }) => {
+test("a line with all nodes on one side writes nothing @long", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   const { x, y } = await centreOf(page, "n1");
@@ -391,7 +393,7 @@ test("a line with all nodes on one side writes nothing", async ({ page }) => {
   expect(await scenario(page)).toBe(before);
 });
 
-test("the clock is held while a menu is open, and resumes afterwards", async ({ page }) => {
+test("the clock is held while a menu is open, and resumes afterwards @long", async ({ page }) => {
   await openPage(page);
   const start = await time(page);
   await expect.poll(() => time(page)).toBeGreaterThan(start);
@@ -421,7 +423,7 @@ test("a client's command is sent by form and its answer is listed", async ({ pag
   await expect(page.locator(".operations")).toContainText("put x 4242");
 });
 
-test("only clients have a menu item for sending a command", async ({ page }) => {
+test("only clients have a menu item for sending a command @long", async ({ page }) => {
   await openPage(page, "./#fencing-tokens");
   await page.keyboard.press("k");
   await expect(page.locator("select[name=sender] option")).toHaveText(["c1", "c2"]);

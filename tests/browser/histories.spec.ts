@@ -3,7 +3,7 @@
 import { readFile } from "node:fs/promises";
 import type { Page, Route } from "@playwright/test";
 import { axeViolations } from "./accessibility.js";
-import { idle, LOOKS, openPage, share, showTab, type Player } from "./player.js";
+import { idle, LOOKS, openPage, showTab, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 const sheet = (page: Page) => page.locator("happens-before-history");
@@ -77,7 +77,7 @@ test("an invalid history shows the wrong result, and why no order explains it", 
   await expect(sheet(page)).toHaveCount(0);
 });
 
-test("a label that does not fit in its bar is drawn after it", async ({ page }) => {
+test("a label that does not fit in its bar is drawn after it @long", async ({ page }) => {
   await page.addInitScript(() => {
     const drawn: string[] = [];
     Object.assign(window, { drawn });
@@ -126,7 +126,9 @@ test("a valid history shows its order, which the keyboard can step through", asy
   ]);
 });
 
-test("an exhausted search budget gives an unknown verdict, and can be raised", async ({ page }) => {
+test("an exhausted search budget gives an unknown verdict, and can be raised @long", async ({
+  page,
+}) => {
   await openPage(page);
   await drop(page, HARD);
   await expect(title(page)).toHaveText("Unknown: the checker could not decide", {
@@ -162,7 +164,7 @@ test("a dependency cycle is drawn, with a reason for each arrow", async ({ page 
   await expect(cycle).toContainText("T1 observed T2's append of 1 to 2");
 });
 
-test("writes with no valid order are explained case by case", async ({ page }) => {
+test("writes with no valid order are explained case by case @long", async ({ page }) => {
   const all = ["[[:w 1 1] [:w 2 1]]", "[[:w 1 2] [:w 2 2]]", "[[:r 1 1] [:r 2 2]]"];
   const lines = [call, back].flatMap((line) => all.map((ops, k) => line(k, "txn", ops)));
   await openPage(page);
@@ -175,7 +177,7 @@ test("writes with no valid order are explained case by case", async ({ page }) =
 const keyed = (text: string, key: string) =>
   text.replaceAll(/:f :(\w+), :value ([^\n]*)\}/g, `:f :$1, :value [${key} $2]}`);
 
-test("after one key fails, the undecided keys can still be checked", async ({ page }) => {
+test("after one key fails, the undecided keys can still be checked @long", async ({ page }) => {
   await openCheck(page);
   const others = keyed(STALE, "2").replaceAll(":process ", ":process 9");
   await drop(page, keyed(HARD, "1") + others, "keys.edn", "happens-before-history");
@@ -186,7 +188,7 @@ test("after one key fails, the undecided keys can still be checked", async ({ pa
   await expect(title(page)).toContainText("Not linearizable");
 });
 
-test("a history without reads has nothing to check", async ({ page }) => {
+test("a history without reads has nothing to check @long", async ({ page }) => {
   await openPage(page);
   await drop(page, done(0, "write", "1"));
   await expect(title(page)).toHaveText("Unknown: the checker could not decide");
@@ -203,7 +205,9 @@ test("a parse error is reported with its line, and the next file still opens", a
   await expect(title(page)).toHaveText("Linearizable");
 });
 
-test("the palette opens the history checker, and its examples can be tried", async ({ page }) => {
+test("the palette opens the history checker, and its examples can be tried", async ({
+  page,
+}) => {
   await openPage(page);
   await page.keyboard.press("Control+k");
   await page.keyboard.type("check a history");
@@ -244,7 +248,7 @@ test("a run's client history can be checked, and links back into the run", async
   await expect(timed).toHaveAttribute("aria-pressed", "false");
 });
 
-test("the model and the consistency level can be overridden", async ({ page }) => {
+test("the model and the consistency level can be overridden @long", async ({ page }) => {
   await openCheck(page);
   await drop(page, STALE, "stale.edn", "happens-before-history");
   await expect(title(page)).toContainText("Not linearizable");
@@ -291,7 +295,7 @@ test("a log with vector clocks opens as a run", async ({ page }) => {
   await expect(diagram).toBeHidden();
 });
 
-test("a log that the parser does not match can be given another parser", async ({ page }) => {
+test("a log that the parser does not match can be given another parser @long", async ({ page }) => {
   const other = LOG.replaceAll(/^(\w+) (\{.*\})$/gm, "$2 by $1");
   await openCheck(page);
   await drop(page, other, "talk.log", "happens-before-history");
@@ -305,7 +309,7 @@ test("a log that the parser does not match can be given another parser", async (
   );
 });
 
-test("one of a log's several executions can be chosen", async ({ page }) => {
+test("one of a log's several executions can be chosen @long", async ({ page }) => {
   const head = "(?<event>.*)\\n(?<host>\\w+) (?<clock>{.*})\n== (?<trace>.*) ==\n";
   await openCheck(page);
   await drop(
@@ -342,14 +346,17 @@ test("a run is exported in other tools' formats", async ({ page }) => {
   }
 });
 
-test("without workers the check runs on the main thread", async ({ page }) => {
+test("without workers the check runs on the main thread @long", async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { Worker: undefined }));
   await openCheck(page);
   await drop(page, STALE, "stale.edn", "happens-before-history");
   await expect(title(page)).toContainText("Not linearizable");
 });
 
-test("the checker works under a strict Content Security Policy", async ({ page, baseURL }) => {
+test("the checker works under a strict Content Security Policy @long", async ({
+  page,
+  baseURL,
+}) => {
   const policy =
     "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'";
   const complaints: string[] = [];
@@ -367,7 +374,9 @@ test("the checker works under a strict Content Security Policy", async ({ page, 
   expect(complaints).toEqual([]);
 });
 
-test("a history with a hundred keys opens on one key, and can show them all", async ({ page }) => {
+test("a history with a hundred keys opens on one key, and can show them all @long", async ({
+  page,
+}) => {
   let text = "";
   for (let turn = 0; turn < 60; turn++)
     for (let key = 0; key < 100; key++) {
@@ -389,8 +398,8 @@ test("a history with a hundred keys opens on one key, and can show them all", as
   await expect(said(page)).toContainText(/put\(42, "0"\)/);
 });
 
-for (const [colorScheme, viewport] of share(LOOKS)) {
-  test(`axe finds nothing in a history: ${colorScheme}, ${viewport.width} wide`, async ({
+for (const [colorScheme, viewport] of LOOKS) {
+  test(`axe finds nothing in a history: ${colorScheme}, ${viewport.width} wide @long`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport);
@@ -403,7 +412,7 @@ for (const [colorScheme, viewport] of share(LOOKS)) {
   });
 }
 
-test("another file can be opened while an operation is selected", async ({ page }) => {
+test("another file can be opened while an operation is selected @long", async ({ page }) => {
   await openCheck(page);
   await drop(page, STALE, "stale.edn", "happens-before-history");
   await expect(title(page)).toContainText("Not linearizable");
@@ -417,7 +426,9 @@ test("another file can be opened while an operation is selected", async ({ page 
   await expect(title(page)).toHaveText("Linearizable");
 });
 
-test("the checker does not appear if the user leaves before it has loaded", async ({ page }) => {
+test("the checker does not appear if the user leaves before it has loaded @long", async ({
+  page,
+}) => {
   const held: Route[] = [];
   await page.route(/\/element-.*\.js$/, (route) => void held.push(route));
   await openPage(page);

@@ -71,7 +71,7 @@ test("opening a run adds a history entry, but edits and scrubbing do not", async
   await expect(title(page)).toContainText("Fencing tokens");
 });
 
-test("an invalid history state falls back to the URL", async ({ page }) => {
+test("an invalid history state falls back to the URL @long", async ({ page }) => {
   await openPage(page, "./#split-brain");
   await page.evaluate(() => {
     window.history.replaceState({ text: 7, timeUs: "soon" }, "");
@@ -82,7 +82,7 @@ test("an invalid history state falls back to the URL", async ({ page }) => {
   await expect(title(page)).toContainText("Split brain");
 });
 
-test("the later of two URLs wins, however long the first takes to load", async ({ page }) => {
+test("the later of two URLs wins, however long the first takes to load @long", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/\/share-.*\.js$/, (route) => void held.push(route));
   await openPage(page, "./#forgotten-vote");

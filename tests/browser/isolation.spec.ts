@@ -6,7 +6,7 @@ test.describe.configure({ mode: "serial" });
 const NOW_MS = Date.UTC(2001, 0);
 
 for (const change of ["its page", "its context", "the clock", "nothing"])
-  test(`a test starts clean, and changes ${change}`, async ({ page, context }) => {
+  test(`a test starts clean, and changes ${change} @long`, async ({ page, context }) => {
     await page.goto("./licences.txt");
     const inherited = await page.evaluate(async () => ({
       stored: [localStorage.length, sessionStorage.length, (await caches.keys()).length],

@@ -1,7 +1,7 @@
 // The player's frame: how much of the window the picture gets, what opens on demand, and that
 // everything without a button of its own can be reached.
 import type { Page } from "@playwright/test";
-import { chooseFromMore, openPage, PHONE, WIDE, type Player } from "./player.js";
+import { chooseFromMore, openPage, PHONE, variants, WIDE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before:not(.twin)");
@@ -47,7 +47,7 @@ test("a phone has one main action, and the picture gets the rest", async ({ page
 });
 
 for (const viewport of [WIDE, PHONE])
-  test(`only an overlong caption moves the picture, and nothing moves the slider: ${viewport.width}`, async ({
+  test(`only an overlong caption moves the picture, and nothing moves the slider: ${viewport.width} @long`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport);
@@ -97,7 +97,7 @@ test("the panel and the full timeline open on demand, and stay as they were left
   expect((await boxOf(page, ".picture")).height).toBe(620);
 });
 
-test("a lesson and an error open the panel, without changing the user's choice", async ({
+test("a lesson and an error open the panel, without changing the user's choice @long", async ({
   page,
 }) => {
   await openPage(page, "./#course/fencing-tokens");
@@ -122,7 +122,7 @@ const DIALOGS = [
   ["Help and shortcuts", "Help and shortcuts"],
 ] as const;
 
-for (const viewport of [WIDE, PHONE])
+for (const viewport of variants([WIDE, PHONE]))
   test(`the menu has every command that has no button: ${viewport.width}`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await openPage(page, "./#leader-dies");
@@ -155,7 +155,7 @@ for (const viewport of [WIDE, PHONE])
     await expect(page).toHaveURL(/#glossary$/);
   });
 
-test("fingerprints are never shown or copied, and they survive an edit", async ({
+test("fingerprints are never shown or copied, and they survive an edit @long", async ({
   page,
   context,
 }) => {
@@ -184,7 +184,7 @@ test("fingerprints are never shown or copied, and they survive an edit", async (
     .toBe(original.replace(/^(when pause of c1 say .*)" # run:/m, '$1 Look!" # run:'));
 });
 
-test("a long explanation of a violation does not cover the picture", async ({ page }) => {
+test("a long explanation of a violation does not cover the picture @long", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, "./#overlap-is-not-enough");
   await page.locator("happens-before").evaluate((element: Player) => {

@@ -90,7 +90,9 @@ test("the settings begin with the scenario's own bugs and parameters", async ({ 
   await expect(rows.nth(1)).toHaveAttribute("data-setting", "set heartbeat");
 });
 
-test("a parameter that is fixed during a run is in view under From now on", async ({ page }) => {
+test("a parameter that is fixed during a run is in view under From now on @long", async ({
+  page,
+}) => {
   await openWholeLesson(page, "./#course/consistent-hashing/1");
   await chooseTask(page, 0);
   await button(page, "Change parameters").click();
@@ -99,7 +101,7 @@ test("a parameter that is fixed during a run is in view under From now on", asyn
   await expect(row).toContainText("A change applies to the whole run.");
 });
 
-test("the arrows step through the narration of an edited run", async ({ page }) => {
+test("the arrows step through the narration of an edited run @long", async ({ page }) => {
   await openWholeLesson(page, "./#course/paxos");
   await seek(page, 0);
   await apply(page, "crash n1");
@@ -112,7 +114,7 @@ test("the arrows step through the narration of an edited run", async ({ page }) 
   await expect(place).toHaveText(`Caption ${first}`);
 });
 
-test("a click on the end of the timeline extends a run that needs it", async ({ page }) => {
+test("a click on the end of the timeline extends a run that needs it @long", async ({ page }) => {
   await openWholeLesson(page, "./#course/pbft/4");
   await chooseTask(page, 0);
   await seek(page, 599_999);
@@ -124,7 +126,7 @@ test("a click on the end of the timeline extends a run that needs it", async ({ 
 });
 
 for (const from of ["passage", "finished task"])
-  test(`the settings pin the open task when opened from a ${from}`, async ({ page }) => {
+  test(`the settings pin the open task when opened from a ${from} @long`, async ({ page }) => {
     await openWholeLesson(page, "./#course/paxos/2");
     await seek(page, 60_000_000);
     await expect(page.locator(".task.done")).toHaveCount(1);
@@ -134,7 +136,7 @@ for (const from of ["passage", "finished task"])
     await expect(pinned.locator(".task-text")).toHaveText([/not done yet/]);
   });
 
-test("a task for watching objects to a change only while it is the current one", async ({
+test("a task for watching objects to a change only while it is the current one @long", async ({
   page,
 }) => {
   await openWholeLesson(page, "./#course/crdts/3");
@@ -160,7 +162,9 @@ test("the request form suggests a value of the kind that the key holds", async (
   await expect(page.locator(".would")).toHaveText("c1 write bob on");
 });
 
-test("the request form leaves out the values that an operation does not need", async ({ page }) => {
+test("the request form leaves out the values that an operation does not need @long", async ({
+  page,
+}) => {
   await openPage(page, "./#reconciliation");
   await chooseFromMore(page, "Operations");
   await page.getByRole("menuitem", { name: /^Stateful…/ }).click();
@@ -170,7 +174,7 @@ test("the request form leaves out the values that an operation does not need", a
   await expect(page.locator(".would")).toHaveCount(0);
 });
 
-test("the outline shows the current lesson, however far down it is", async ({ page }) => {
+test("the outline shows the current lesson, however far down it is @long", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await openWholeLesson(page, "./#course/content-delivery");
   await expect(page.locator('.outline [aria-current="page"]')).toBeInViewport({ ratio: 1 });

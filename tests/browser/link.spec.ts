@@ -44,12 +44,12 @@ test("a damaged link says so and opens the first run", async ({ page }) => {
   expect((await state(page)).scenario).toContain("scenario");
 });
 
-test("a link of a later version says so", async ({ page }) => {
+test("a link of a later version says so @long", async ({ page }) => {
   await openPage(page, "./#7=AAAA");
   await expect(page.locator(".toast")).toContainText("newer version");
 });
 
-test("a link whose run plays differently here says so", async ({ page }) => {
+test("a link whose run plays differently here says so @long", async ({ page }) => {
   await openPage(page);
   await page.getByRole("button", { name: "Share this run" }).click();
   const link = page.getByRole("textbox", { name: "Link to this run" });
@@ -69,7 +69,7 @@ test("a link whose run plays differently here says so", async ({ page }) => {
   await expect.poll(async () => (await state(page)).time).toBe(Math.floor(time / 2));
 });
 
-test("a URL with invalid encoding opens the first run", async ({ page }) => {
+test("a URL with invalid encoding opens the first run @long", async ({ page }) => {
   await openPage(page, "./#%E0%A4%A");
   await expect(page.locator(".toast")).toContainText("There is no scenario with that name.");
 });

@@ -55,7 +55,7 @@ test("a control shows the value at the cursor and writes a line", async ({ page 
   await expect(serviceTime).toHaveValue("40");
 });
 
-test("Change parameters opens the settings, including those that are fixed during a run", async ({
+test("Change parameters opens the settings, including those that are fixed during a run @long", async ({
   page,
 }) => {
   await openAt(page, "protocol sharding\nend 10s\n", 999_999);
@@ -89,7 +89,7 @@ test("a traced request is shown as collected and as it happened", async ({ page 
   );
 });
 
-test("on a phone the run plays on in real time behind the controls", async ({ page }) => {
+test("on a phone the run plays on in real time behind the controls @long", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openAt(page, BALANCER, 1_000_000);
   await player(page).evaluate((element: Player) => element.play());
@@ -106,7 +106,7 @@ test("on a phone the run plays on in real time behind the controls", async ({ pa
   expect(await axeViolations(page, inPlayer("dialog"))).toEqual([]);
 });
 
-test("traces are accessible, and measurements replace the counters", async ({ page }) => {
+test("traces are accessible, and measurements replace the counters @long", async ({ page }) => {
   await openAt(page, SHOP, 2_000_000);
   await button(page, "Traces").click();
   await expect(page.locator(".waterfalls svg")).toHaveCount(2);

@@ -2,7 +2,7 @@
 import { deflateRawSync } from "node:zlib";
 import type { Page, Route } from "@playwright/test";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
-import { idle, openPage, type Player } from "./player.js";
+import { idle, openPage, type Player, variants } from "./player.js";
 import { expect, test } from "./test.js";
 
 interface Inside extends Player {
@@ -42,7 +42,7 @@ test("the poster is shown, and commands wait in order, until the engine has load
   await expect(page.locator(".still-picture.wide")).toBeHidden();
 });
 
-test("the page fetches one engine once, also for another scenario and for workers", async ({
+test("the page fetches one engine once, also for another scenario and for workers @long", async ({
   page,
 }) => {
   const modules: string[] = [];
@@ -64,7 +64,7 @@ test("the page fetches one engine once, also for another scenario and for worker
   expect(modules).toEqual([expect.stringMatching(ENGINE)]);
 });
 
-test("the engine loads even if the server sends the wrong content type", async ({ page }) => {
+test("the engine loads even if the server sends the wrong content type @long", async ({ page }) => {
   await page.route(ENGINE, async (route) =>
     route.fulfill({ response: await route.fetch(), contentType: "application/octet-stream" }),
   );
@@ -72,7 +72,7 @@ test("the engine loads even if the server sends the wrong content type", async (
   await expect(page.getByRole("button", { name: /^n1, / })).toBeVisible();
 });
 
-test("a play command given during loading survives the warning about a different digest", async ({
+test("a play command given during loading survives the warning about a different digest @long", async ({
   page,
 }) => {
   const text = deflateRawSync(HERO).toString("base64url");
@@ -84,7 +84,7 @@ test("a play command given during loading survives the warning about a different
   await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
 });
 
-test("the view that was requested last is shown, even if another finishes loading later", async ({
+test("the view that was requested last is shown, even if another finishes loading later @long", async ({
   page,
 }) => {
   const release = await openWithoutEngine(page);
@@ -98,7 +98,7 @@ test("the view that was requested last is shown, even if another finishes loadin
   await expect(page.locator(".ring")).toBeVisible();
 });
 
-for (const retry of ["button", "address"])
+for (const retry of variants(["button", "address"]))
   test(`a failed download of the engine is tried again by the ${retry}`, async ({ page }) => {
     await page.route(ANY_ENGINE, (route) => route.abort());
     await page.goto("./#echo-retry");

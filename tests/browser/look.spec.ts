@@ -2,7 +2,7 @@
 // horizontal scrolling, and no unwanted motion.
 import type { Page } from "@playwright/test";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
-import { chooseFromMore, idle, openPage, PHONE, share, WIDE, type Player } from "./player.js";
+import { chooseFromMore, idle, openPage, PHONE, variants, WIDE, type Player } from "./player.js";
 import { sample } from "../sample.js";
 import { expect, test } from "./test.js";
 
@@ -93,7 +93,7 @@ function measure(page: Page) {
   });
 }
 
-for (const colorScheme of ["light", "dark"] as const) {
+for (const colorScheme of variants(["light", "dark"] as const)) {
   test(`colours keep their contrast: ${colorScheme}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await openPage(page);
@@ -113,7 +113,7 @@ const SHORT_PHONE = { width: 390, height: 664 };
 /** 1280 wide at 200 %. */
 const ZOOMED = { width: 640, height: 400 };
 
-for (const viewport of share([WIDE, SHORT, NARROW, PHONE, SHORT_PHONE, ZOOMED])) {
+for (const viewport of variants([WIDE, SHORT, NARROW, PHONE, SHORT_PHONE, ZOOMED])) {
   test(`nothing is too small or too wide: ${viewport.width}x${viewport.height}`, async ({
     page,
   }) => {
@@ -150,7 +150,7 @@ function unreachable(page: Page, within: string) {
   });
 }
 
-test("at 400 % nothing is cut or covered, and only the page's height is scrolled", async ({
+test("at 400 % nothing is cut or covered, and only the page's height is scrolled @long", async ({
   page,
 }) => {
   // 1280x1024, zoomed in: WCAG 2.2, 1.4.10.
@@ -201,7 +201,9 @@ test("with reduced motion nothing autoplays and no frames are drawn", async ({ p
   expect(await state()).toEqual(before);
 });
 
-test("the panel is beside the stage from 1100 px, and is a drawer below that", async ({ page }) => {
+test("the panel is beside the stage from 1100 px, and is a drawer below that @long", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1100, height: 800 });
   await openPage(page);
   const stageWidth = async () => (await page.locator(".stage").boundingBox())?.width;
@@ -290,7 +292,9 @@ async function statements(): Promise<string[]> {
   });
 }
 
-test("on a phone, every caption of the catalogue fits above the picture", async ({ page }) => {
+test("on a phone, every caption of the catalogue fits above the picture @long", async ({
+  page,
+}) => {
   await page.setViewportSize(PHONE);
   await openPage(page);
   await page.locator("happens-before").evaluate((player: Player) => player.pause());
@@ -333,7 +337,7 @@ test("on a phone, every caption of the catalogue fits above the picture", async 
 });
 
 for (const viewport of [PHONE, { width: 1000, height: 700 }])
-  test(`every title of the catalogue is shown whole: ${viewport.width}`, async ({ page }) => {
+  test(`every title of the catalogue is shown whole: ${viewport.width} @long`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await openPage(page);
     await page.locator("happens-before").evaluate((player: Player) => player.pause());
@@ -348,7 +352,7 @@ for (const viewport of [PHONE, { width: 1000, height: 700 }])
     expect(cut).toEqual([]);
   });
 
-test("action buttons are shown side by side, with untruncated labels", async ({ page }) => {
+test("action buttons are shown side by side, with untruncated labels @long", async ({ page }) => {
   await page.setViewportSize(WIDE);
   await openPage(page);
   for (const [name, us, label] of [

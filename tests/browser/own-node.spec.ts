@@ -60,7 +60,7 @@ test("a user picks a workload, fails with the starter code, and passes with thei
   expect(await scenario(page)).toContain("\n|   const { message } = request.body;\n");
 });
 
-test("half-typed code does not run, an exception marks its line, and output stays text", async ({
+test("half-typed code does not run, an exception marks its line, and output stays text @long", async ({
   page,
 }) => {
   await openPage(page, "./#own-node");
@@ -79,7 +79,7 @@ test("half-typed code does not run, an exception marks its line, and output stay
   await expect(verdict(page)).toContainText("Look for an endless loop");
 });
 
-test("a program that is slow in every step leaves the page usable", async ({ page }) => {
+test("a program that is slow in every step leaves the page usable @long", async ({ page }) => {
   const slow = `const work = () => { for (let n = 0; n < 2e6; n++); };
 work();
 require("readline").createInterface({ input: process.stdin }).on("line", work);
@@ -93,7 +93,10 @@ ${GOSSIP}`;
   await expect(verdict(page)).toContainText("Press Run");
 });
 
-test("a link and a saved file open the same run, also offline", async ({ page, browser }, info) => {
+test("a link and a saved file open the same run, also offline @long", async ({
+  page,
+  browser,
+}, info) => {
   await openPage(page, "./#own-node");
   await open(page, CORRECT, END_US);
   await expect.poll(() => hasEnded(page)).toBe(true);
@@ -166,7 +169,7 @@ test("the digest is the same as under Node, also at each limit", async ({ page }
   }
 });
 
-test("the Code tab is accessible", async ({ page }) => {
+test("the Code tab is accessible @long", async ({ page }) => {
   await openPage(page, "./#own-node");
   await button(page, "Run").click();
   await expect(verdict(page)).toContainText("Every check holds.");
@@ -176,7 +179,9 @@ test("the Code tab is accessible", async ({ page }) => {
   }
 });
 
-test("a scenario with a module says how to run it, and offers no code editor", async ({ page }) => {
+test("a scenario with a module says how to run it, and offers no code editor @long", async ({
+  page,
+}) => {
   await openPage(page, "./#own-node");
   await page.locator("happens-before").evaluate((element: Player) => {
     element.scenario = 'protocol maelstrom\nmodule "node.wasm" "echo"\nend 2s\n';
@@ -186,7 +191,9 @@ test("a scenario with a module says how to run it, and offers no code editor", a
   await expect(page.getByRole("tab", { name: "Code" })).toHaveCount(0);
 });
 
-test("nodes that never exchange a message get a warning instead of a pass", async ({ page }) => {
+test("nodes that never exchange a message get a warning instead of a pass @long", async ({
+  page,
+}) => {
   const requests = "at 100ms c1 write 1 5\nat 200ms c1 read 1";
   const lines = `nodes 2\nset workload lin-kv\nset rate 0\nset time-limit 1s\n${requests}\nend 3s`;
   const store = readFileSync("docs/course/16-raft-lab/nodes/1-store.js", "utf8");

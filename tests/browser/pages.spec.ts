@@ -46,7 +46,7 @@ test("the gallery collapses variants, and Back restores a search", async ({ page
   await expect(page.getByRole("status")).toHaveText(`${CATALOGUE.length} scenarios`);
 });
 
-test("a page that could not be loaded can be tried again", async ({ page }) => {
+test("a page that could not be loaded can be tried again @long", async ({ page }) => {
   await page.route(/\/catalogue-.*\.js$/, (route) => route.abort());
   await page.goto("./#scenarios");
   await expect(page.getByRole("alert")).toContainText("could not be loaded");

@@ -36,7 +36,7 @@ test("a swipe switches from the cluster to its logs, and a dot switches back", a
   await context.close();
 });
 
-test("the menu opens the space-time diagram, and one tap closes it", async ({ browser }) => {
+test("the menu opens the space-time diagram, and one tap closes it @long", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page);
@@ -48,7 +48,7 @@ test("the menu opens the space-time diagram, and one tap closes it", async ({ br
   await context.close();
 });
 
-test("no text covers a node", async ({ page }) => {
+test("no text covers a node @long", async ({ page }) => {
   await page.setViewportSize(PHONE);
   for (const run of ["leader-dies", "three-for-three"]) {
     await openPage(page, `./#${run}`);
@@ -87,7 +87,7 @@ test("a tap on a node opens its menu, and chooses nothing in it", async ({ brows
   await context.close();
 });
 
-test("Escape closes the scenario's source", async ({ browser }) => {
+test("Escape closes the scenario's source @long", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page);
@@ -99,7 +99,7 @@ test("Escape closes the scenario's source", async ({ browser }) => {
   await context.close();
 });
 
-test("a phone has the caption arrows", async ({ page }) => {
+test("a phone has the caption arrows @long", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openPage(page, "./#money-in-flight");
   await page.keyboard.press("Home");

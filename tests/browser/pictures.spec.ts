@@ -2,7 +2,7 @@
 // differ. So that a nearly empty picture cannot pass trivially, almost every drawn pixel in one
 // must also have a drawn pixel next to it in the other.
 import type { Page } from "@playwright/test";
-import { chooseFromMore, openPage, share, type Player } from "./player.js";
+import { chooseFromMore, openPage, type Player, variants } from "./player.js";
 import { expect, test } from "./test.js";
 
 /** The part of the engine that these tests call directly. */
@@ -122,7 +122,7 @@ async function openAt(page: Page, name: string, timeUs: number) {
   }, timeUs);
 }
 
-for (const [name, timeUs] of share(CANVAS_MOMENTS)) {
+for (const [name, timeUs] of variants(CANVAS_MOMENTS)) {
   test(`${name} at ${timeUs / 1000} ms: messages and timers`, async ({ page }) => {
     await openAt(page, name, 0);
     await page.locator("happens-before").evaluate((element: Asked) => {
@@ -152,7 +152,7 @@ for (const [name, timeUs] of share(CANVAS_MOMENTS)) {
   });
 }
 
-for (const [name, timeUs] of share(MOMENTS)) {
+for (const [name, timeUs] of variants(MOMENTS)) {
   test(`${name} at ${timeUs / 1000} ms: the space-time diagram`, async ({ page }) => {
     await openAt(page, name, timeUs);
     await chooseFromMore(page, "View: Space-time");

@@ -1,5 +1,6 @@
 // Helpers for the browser tests: the element's public interface, and opening the page.
 import type { Locator, Page } from "@playwright/test";
+import { sample } from "../sample.js";
 
 /** The public properties of `<happens-before>`. */
 export interface Player extends HTMLElement {
@@ -87,11 +88,8 @@ export const LOOKS = [
   ["dark", WIDE],
 ] as const;
 
-/**
- * Samples similar test cases: all of them in `npm run test:all`, and otherwise every second one.
- */
-export const share = <T>(all: readonly T[]): T[] =>
-  all.filter((_, index) => process.env["HAPPENS_BEFORE_ALL"] !== undefined || index % 2 === 0);
+/** The variants of one test, such as its viewports or themes. `npm test` has only the first. */
+export const variants = <T>(all: readonly T[]): T[] => sample(all, 1);
 
 /** Waits until the page is idle, twice, so that any follow-up work has finished too. */
 export const idle = (page: Page) =>

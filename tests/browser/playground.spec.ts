@@ -102,7 +102,7 @@ test("settings write lines, keep the time, and can be undone", async ({ page }) 
   await expect(form.getByLabel("Nodes", { exact: true })).toHaveValue("5");
 });
 
-test("undoing every edit brings the scenario's own address back", async ({ page }) => {
+test("undoing every edit brings the scenario's own address back @long", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openPage(page, "./#forgotten-vote");
   await player(page).evaluate((element: Player) => element.apply("crash n1"));
@@ -111,7 +111,7 @@ test("undoing every edit brings the scenario's own address back", async ({ page 
   await expect(page).toHaveURL(/#forgotten-vote$/);
 });
 
-test("a phone reaches commands, a client's operations and the settings", async ({ page }) => {
+test("a phone reaches commands, a client's operations and the settings @long", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openAt(page, "protocol snapshot\nclient c1\n", 100_000);
   await page.locator(`[data-node="n2"] .target`).click();
@@ -130,7 +130,7 @@ test("a phone reaches commands, a client's operations and the settings", async (
   ).toBeInViewport();
 });
 
-test("the list of sides can cut off a client", async ({ page }) => {
+test("the list of sides can cut off a client @long", async ({ page }) => {
   await openAt(page, "protocol raft\nclient c1\n", 10_000);
   await page.keyboard.press("x");
   await page.getByRole("group", { name: "c1" }).getByRole("radio", { name: "Side B" }).check();
@@ -138,7 +138,9 @@ test("the list of sides can cut off a client", async ({ page }) => {
   expect(await scenario(page)).toContain("partition n3 c1 | n1 n2");
 });
 
-test("the arrows stop at a question, and the reference knows the protocol", async ({ page }) => {
+test("the arrows stop at a question, and the reference knows the protocol @long", async ({
+  page,
+}) => {
   const captions = `at 10ms say "Look." ask "Who wins?" "n1" "n2"\nat 1s say "Done." bears out "n1"`;
   await openAt(page, `protocol raft\n${captions}\n`, 0);
   await expect(page.getByRole("group", { name: "Captions" })).toHaveText("Start");

@@ -44,7 +44,7 @@ test("switching protocol edits the scenario, and undo restores it exactly", asyn
   expect(await scenario(page)).toBe(before);
 });
 
-test("the comparison fits a phone", async ({ browser }) => {
+test("the comparison fits a phone @long", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page);
@@ -57,7 +57,7 @@ test("the comparison fits a phone", async ({ browser }) => {
   await context.close();
 });
 
-test("a partition's cost is shown for each protocol and side", async ({ page }) => {
+test("a partition's cost is shown for each protocol and side @long", async ({ page }) => {
   await openPage(page, "./#cap-side-by-side");
   await chooseFromMore(page, "Compare");
   const table = page.getByRole("region", { name: "During the partition" });
@@ -76,7 +76,7 @@ test("a partition's cost is shown for each protocol and side", async ({ page }) 
   expect(Number(counts[1]) + Number(counts[4])).toBeGreaterThan(0);
 });
 
-test("Compare starts with the protocols that the scenario names", async ({ page }) => {
+test("Compare starts with the protocols that the scenario names @long", async ({ page }) => {
   const text =
     "protocol dynamo\nnodes 3\nclient c1 every 200ms put x or get x\nat 500ms partition n1 c1 | n2 n3\nend 1s\n# compare: raft abd\n";
   await openPage(page);

@@ -108,7 +108,9 @@ test("a failure is shrunk, and opens at its violation with a hint and the roles"
   expect(await scenario(page)).toContain("crash-leader");
 });
 
-test("Stop, other code and another step each end a test without a verdict", async ({ page }) => {
+test("Stop, other code and another step each end a test without a verdict @long", async ({
+  page,
+}) => {
   // The workers never get seed 3, so the test stays under way on any machine.
   await page.addInitScript(() => {
     window.Worker = class extends Worker {
@@ -136,14 +138,14 @@ test("Stop, other code and another step each end a test without a verdict", asyn
   await interrupt(() => page.goto("./#course/raft-lab-elections/2"));
 });
 
-test("without workers the test says what to do", async ({ page }) => {
+test("without workers the test says what to do @long", async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, "Worker"));
   await openPage(page, "./#course/raft-lab-store");
   await button(page, "Test all seeds").click();
   await expect(lesson(page)).toContainText("The test could not run. It needs web workers");
 });
 
-test("on a phone, the given solution is tested and recorded as given", async ({ page }) => {
+test("on a phone, the given solution is tested and recorded as given @long", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openPage(page, "./#course/raft-lab-store");
   await page.locator(".read-all").click();

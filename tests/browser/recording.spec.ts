@@ -58,7 +58,7 @@ test("a recording opens at its violation and can be watched like a run", async (
   await expect.poll(() => time(page)).toBeGreaterThan(50_000);
 });
 
-test("a reload restores the recording and its position", async ({ page }) => {
+test("a reload restores the recording and its position @long", async ({ page }) => {
   await openPage(page);
   await choose(page, FILE);
   await expect(page.locator(".made-of")).toContainText("recorded");
@@ -77,7 +77,7 @@ test("a reload restores the recording and its position", async ({ page }) => {
   await expect(page.locator(".made-of")).not.toContainText("recorded");
 });
 
-test("controls that would change a recording are disabled, with an explanation", async ({
+test("controls that would change a recording are disabled, with an explanation @long", async ({
   page,
 }) => {
   await openPage(page);
@@ -100,7 +100,7 @@ test("controls that would change a recording are disabled, with an explanation",
   await expect(page.locator("dialog")).toContainText("status");
 });
 
-test("a dropped file opens, on a phone too", async ({ page }) => {
+test("a dropped file opens, on a phone too @long", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openPage(page);
   const content = readFileSync(FILE, "utf8");
@@ -132,7 +132,9 @@ test("a malformed file is reported with its line, and the current run continues"
   expect(await digest()).toBe(before);
 });
 
-test("a scenario opened while a recording is loading is not replaced by it", async ({ page }) => {
+test("a scenario opened while a recording is loading is not replaced by it @long", async ({
+  page,
+}) => {
   await openPage(page);
   const text = "protocol raft\nnodes 3\n";
   const shown = await page.locator("happens-before").evaluate(

@@ -77,7 +77,7 @@ for (const [size, viewport] of [
   for (const route of course.routes) {
     const itinerary = new Itinerary(course, route);
     for (const [place, lesson] of itinerary.lessons.entries()) {
-      const isQuick = route === course.routes[0] && place < (viewport === WIDE ? 1 : 3);
+      const isQuick = route === course.routes[0] && place === 0;
       const tag = isQuick ? "" : " @long";
       test(`${route.name}: ${lesson.name} can be done ${size}${tag}`, async ({ page }) => {
         test.slow(!isQuick);
@@ -97,7 +97,7 @@ for (const [size, viewport] of [
     }
   }
 
-test("a route ends with its rules and the other routes", async ({ page }) => {
+test("a route ends with its rules and the other routes @long", async ({ page }) => {
   await openPage(page, "./#route/essentials/fencing-tokens/3");
   await page.goto("./#recap/essentials");
   await expect(page.locator(".recap li")).toHaveCount(12);

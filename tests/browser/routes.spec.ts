@@ -79,7 +79,7 @@ test("a lesson hides what it does not need, and explains a wrong action", async 
   await expect(page.getByRole("tabpanel", { name: "Checks" })).not.toContainText(/failed|not met/);
 });
 
-test("an attempt of the reader's own gets its outcome in words, before it has played", async ({
+test("an attempt of the reader's own gets its outcome in words, before it has played @long", async ({
   page,
 }) => {
   await openPage(page, "./#course/queueing/2");
@@ -91,7 +91,7 @@ test("an attempt of the reader's own gets its outcome in words, before it has pl
   await expect(page.locator(".task.done")).toBeVisible();
 });
 
-test("on a phone, a fix is chosen, and its question is answered before it is explained", async ({
+test("on a phone, a fix is chosen, and its question is answered before it is explained @long", async ({
   page,
 }) => {
   await page.setViewportSize(PHONE);
@@ -107,7 +107,7 @@ test("on a phone, a fix is chosen, and its question is answered before it is exp
   await expect(page.locator(".card-body")).toContainText(/Not quite\.\s*n4 wins term 3/);
 });
 
-test("a wrong answer is explained even if it solves the next task", async ({ page }) => {
+test("a wrong answer is explained even if it solves the next task @long", async ({ page }) => {
   await openPage(page, "./#course/idempotency");
   await goTo(page, "Make the client retry and get its reply");
   await page.locator("happens-before").evaluate((it: Player) => it.apply("drop n1->c1 reply #1"));
@@ -115,7 +115,7 @@ test("a wrong answer is explained even if it solves the next task", async ({ pag
   await expect(miss(page)).toContainText("had already added 1 when its reply was lost");
 });
 
-test("a task keeps its choices while another tab is open", async ({ page }) => {
+test("a task keeps its choices while another tab is open @long", async ({ page }) => {
   await openPage(page, "./#course/raft-elections/3");
   await goTo(page, "Choose the fix");
   await button(page, "Playground tools").click();
@@ -124,7 +124,7 @@ test("a task keeps its choices while another tab is open", async ({ page }) => {
   await expect(miss(page)).toContainText("n2 still forgot its vote");
 });
 
-test("the task after a choice begins with the original run", async ({ page }) => {
+test("the task after a choice begins with the original run @long", async ({ page }) => {
   await openPage(page, "./#course/health-checks/3");
   await goTo(page, "Choose the fix");
   await button(page, "Ignore the health checks").click();
@@ -134,7 +134,7 @@ test("the task after a choice begins with the original run", async ({ page }) =>
   await expect(page.locator(".stop.current .task.done")).toBeVisible();
 });
 
-test("if the worker cannot start, a miss is still reported", async ({ page }) => {
+test("if the worker cannot start, a miss is still reported @long", async ({ page }) => {
   await page.route(/replay-worker/, (route) => route.abort());
   await openPage(page, "./#course/raft-elections/3");
   await goTo(page, "Choose the fix");

@@ -49,7 +49,7 @@ test("the caption names the cause, and the plots show what users see", async ({ 
   expect(await axeViolations(page, inPlayer(".picture"))).toEqual([]);
 });
 
-test("an instance, a part and a call each have their faults", async ({ page }) => {
+test("an instance, a part and a call each have their faults @long", async ({ page }) => {
   await openAt(page, SHOP, 2_000_000);
   const choose = (name: RegExp) => page.getByRole("menuitem", { name }).first().click();
   await group(page, "node:storefront-2").click();
@@ -63,7 +63,7 @@ test("an instance, a part and a call each have their faults", async ({ page }) =
   await expect.poll(() => scenario(page)).toContain("cut shoppers--storefront\n");
 });
 
-test("a violation offers the trace of its request", async ({ page }) => {
+test("a violation offers the trace of its request @long", async ({ page }) => {
   await openAt(page, SHOP + STALE, 0);
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await page.getByRole("button", { name: "Show that request" }).click();

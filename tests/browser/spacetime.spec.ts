@@ -2,7 +2,7 @@
 // timestamps, and lazy loading.
 import type { Page } from "@playwright/test";
 import { axeViolations } from "./accessibility.js";
-import { chooseFromMore, LOOKS, openPage, share, type Player } from "./player.js";
+import { chooseFromMore, LOOKS, openPage, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 /** The part of the engine that these tests call directly. */
@@ -63,7 +63,9 @@ test("the menu switches to the diagram at the same time, and a key switches back
   await expect(diagram(page)).toBeVisible();
 });
 
-test("the run plays in either view, and the bar's actions add their lines", async ({ page }) => {
+test("the run plays in either view, and the bar's actions add their lines @long", async ({
+  page,
+}) => {
   await openPage(page);
   await switchTo(page, "Space-time");
   await expect(diagram(page)).toBeVisible();
@@ -75,7 +77,7 @@ test("the run plays in either view, and the bar's actions add their lines", asyn
   await expect(diagram(page)).toBeVisible();
 });
 
-test("the view's code is fetched when it is first opened", async ({ page }) => {
+test("the view's code is fetched when it is first opened @long", async ({ page }) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));
   await openPage(page);
@@ -86,7 +88,7 @@ test("the view's code is fetched when it is first opened", async ({ page }) => {
   expect(asked.slice(before).some((url) => url.endsWith(".js"))).toBe(true);
 });
 
-test("the keyboard selects an event, and moves along its lane or across a message", async ({
+test("the keyboard selects an event, and moves along its lane or across a message @long", async ({
   page,
 }) => {
   await openAt(page, "first-election", 300_000);
@@ -139,7 +141,7 @@ test("two selected events show the engine's relation: before, after or concurren
   expect([...words]).toContain("concurrent");
 });
 
-test("a click selects an event, and Shift adds a second one", async ({ page }) => {
+test("a click selects an event, and Shift adds a second one @long", async ({ page }) => {
   test.slow();
   await openAt(page, "first-election", 300_000);
   const box = await diagram(page).boundingBox();
@@ -167,7 +169,9 @@ test("a click selects an event, and Shift adds a second one", async ({ page }) =
   expect(await chosen(page, "first")).not.toBe(await chosen(page));
 });
 
-test("an event's description shows each of the three kinds of timestamp", async ({ page }) => {
+test("an event's description shows each of the three kinds of timestamp @long", async ({
+  page,
+}) => {
   await openAt(page, "first-election", 300_000);
   await diagram(page).focus();
   await page.keyboard.press("Enter");
@@ -195,7 +199,7 @@ test("a snapshot of the bank is a cut through its lanes", async ({ page }) => {
   expect(cuts).toHaveLength(1);
 });
 
-test("a click on the time axis seeks", async ({ page }) => {
+test("a click on the time axis seeks @long", async ({ page }) => {
   await openAt(page, "first-election", 300_000);
   const box = await diagram(page).boundingBox();
   if (box === null) throw new Error("no diagram");
@@ -203,7 +207,7 @@ test("a click on the time axis seeks", async ({ page }) => {
   expect(await time(page)).toBeLessThan(300_000);
 });
 
-test("the view requests no frames while paused", async ({ page }) => {
+test("the view requests no frames while paused @long", async ({ page }) => {
   await openAt(page, "first-election", 300_000);
   // The test counts time in its own frames, and ignores the first few while the view settles.
   const frames = await page.evaluate(
@@ -227,8 +231,8 @@ test("the view requests no frames while paused", async ({ page }) => {
   expect(frames).toBe(0);
 });
 
-for (const [colorScheme, viewport] of share(LOOKS)) {
-  test(`axe finds nothing in the diagram: ${colorScheme}, ${viewport.width} wide`, async ({
+for (const [colorScheme, viewport] of LOOKS) {
+  test(`axe finds nothing in the diagram: ${colorScheme}, ${viewport.width} wide @long`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport);

@@ -1,7 +1,7 @@
 // Stillness and fallbacks: no frames while paused, no layout shift when the player replaces the
 // still picture, a strict CSP, no WebAssembly, reduced motion, and narrow widths.
 import type { Page } from "@playwright/test";
-import { openPage, share, type Player } from "./player.js";
+import { openPage, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
@@ -33,7 +33,7 @@ test("no frames are requested while paused", async ({ page }) => {
   expect(await frames()).toBe(before);
 });
 
-test("with reduced motion play goes in steps of 1.2 s", async ({ page }) => {
+test("with reduced motion play goes in steps of 1.2 s @long", async ({ page }) => {
   await page.clock.install({ time: 0 });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openPage(page);
@@ -53,8 +53,8 @@ test("with reduced motion play goes in steps of 1.2 s", async ({ page }) => {
   expect(await time(page)).toBeGreaterThan(second);
 });
 
-for (const width of share([360, 390, 700, 900, 1100, 1280, 1440, 1920])) {
-  test(`nothing scrolls sideways at ${width}`, async ({ page }) => {
+for (const width of [360, 390, 700, 900, 1100, 1280, 1440, 1920]) {
+  test(`nothing scrolls sideways at ${width} @long`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await openPage(page);
     const scroll = await page.evaluate(() => document.documentElement.scrollWidth);
@@ -62,7 +62,7 @@ for (const width of share([360, 390, 700, 900, 1100, 1280, 1440, 1920])) {
   });
 }
 
-test("fixed things stay where they are while the run plays", async ({ page }) => {
+test("fixed things stay where they are while the run plays @long", async ({ page }) => {
   await openPage(page);
   const places = () =>
     player(page).evaluate((element) => {
@@ -80,7 +80,7 @@ test("fixed things stay where they are while the run plays", async ({ page }) =>
   expect(await places()).toEqual(before);
 });
 
-test("after a jump in time nothing fades in", async ({ page }) => {
+test("after a jump in time nothing fades in @long", async ({ page }) => {
   await openPage(page);
   const faded = await player(page).evaluate(async (element: Player) => {
     element.pause();

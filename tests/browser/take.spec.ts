@@ -46,7 +46,7 @@ test("the moment is saved as SVG and PNG, in the theme shown", async ({ page }) 
   expect(bytes.readUInt32BE(16)).toBe(2 * 884);
 });
 
-test("a file can be read for as long as a slow browser needs", async ({ page }) => {
+test("a file can be read for as long as a slow browser needs @long", async ({ page }) => {
   await page.clock.install();
   await page.addInitScript(() => {
     const make = URL.createObjectURL.bind(URL);
@@ -66,7 +66,7 @@ test("a file can be read for as long as a slow browser needs", async ({ page }) 
   expect(await readable()).toBe(false);
 });
 
-test("the exported picture keeps the positions of moved nodes", async ({ page }) => {
+test("the exported picture keeps the positions of moved nodes @long", async ({ page }) => {
   const placeInFile = async () => {
     const { path } = await saved(page, "Save as SVG");
     const [, x = "", y = ""] =
@@ -166,7 +166,7 @@ test("a run is exported as tags, a test and files for other tools, and the tags 
   expect(await read("Save the scenario as a file")).toMatch(/^scenario "The leader dies"/);
 });
 
-test("the command palette opens the export dialog too", async ({ page }) => {
+test("the command palette opens the export dialog too @long", async ({ page }) => {
   await openPage(page);
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("share");
@@ -174,7 +174,7 @@ test("the command palette opens the export dialog too", async ({ page }) => {
   await expect(dialog(page)).toBeVisible();
 });
 
-test("a failed download for Next caption is reported, and the next click retries", async ({
+test("a failed download for Next caption is reported, and the next click retries @long", async ({
   page,
 }) => {
   await openPage(page);
@@ -190,7 +190,7 @@ test("a failed download for Next caption is reported, and the next click retries
   await expect(page.locator(".story span")).not.toHaveText(before ?? "");
 });
 
-test("a failed download leaves no empty dialog", async ({ page }) => {
+test("a failed download leaves no empty dialog @long", async ({ page }) => {
   await openPage(page);
   await page.route(/\/export-dialog-.*\.js$/, (route) => route.abort());
   await page.getByRole("button", { name: "Share this run" }).click();

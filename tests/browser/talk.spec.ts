@@ -69,7 +69,7 @@ test("a remote steps through the captions in full screen", async ({ page }) => {
   await expect.poll(() => stage.boundingBox()).toEqual(before);
 });
 
-test("the dock appears while the pointer moves, and on keyboard focus", async ({ page }) => {
+test("the dock appears while the pointer moves, and on keyboard focus @long", async ({ page }) => {
   await openPage(page);
   await page.keyboard.press("f");
   const dock = page.locator(".dock");
@@ -84,7 +84,7 @@ test("the dock appears while the pointer moves, and on keyboard focus", async ({
   expect(await time(page)).toBe(stopped);
 });
 
-test("leaving talk mode before full screen has started still exits full screen", async ({
+test("leaving talk mode before full screen has started still exits full screen @long", async ({
   page,
 }) => {
   await page.addInitScript(() => {

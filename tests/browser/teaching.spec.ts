@@ -124,7 +124,9 @@ test("a solved task is exported, imported elsewhere, and verified for the teache
   ).toBeVisible();
 });
 
-test("an import keeps this browser's code until the learner replaces it", async ({ page }) => {
+test("an import keeps this browser's code until the learner replaces it @long", async ({
+  page,
+}) => {
   const key = `${ECHO.lesson.name}/${ECHO.step.title}`;
   const stored = () =>
     page.evaluate((it) => localStorage.getItem(`happens-before.code.${it}`), key);
@@ -151,7 +153,9 @@ test("an import keeps this browser's code until the learner replaces it", async 
   expect(await stored()).toBe("first();");
 });
 
-test("a browser that cannot save says so, and the work can still be exported", async ({ page }) => {
+test("a browser that cannot save says so, and the work can still be exported @long", async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -250,7 +254,7 @@ test("a shared answer that turns off the loss shows that, and does not count", a
   await expect(panel).toContainText("This answer solves 0 of 1 task.");
 });
 
-test("a link that names no task is judged too, and leaves the viewer's progress alone", async ({
+test("a link that names no task is judged too, and leaves the viewer's progress alone @long", async ({
   page,
 }) => {
   await openPage(page, `${linkTo(ZERO_LOSS)}&t=2600000`);
@@ -264,7 +268,7 @@ test("a link that names no task is judged too, and leaves the viewer's progress 
   expect(await storedProgress(page)).toEqual([]);
 });
 
-test("an answer to a teacher's own task carries the original, also after a reload", async ({
+test("an answer to a teacher's own task carries the original, also after a reload @long", async ({
   page,
   browser,
 }) => {

@@ -47,7 +47,7 @@ test("an error is underlined and described, and the last valid run stays", async
   await expect.poll(() => scenario(page)).toContain("partition n1 | n2");
 });
 
-test("an empty scenario is not an error: others are offered, and undo restores the last", async ({
+test("an empty scenario is not an error: others are offered, and undo restores the last @long", async ({
   page,
 }) => {
   const field = await openEditor(page);
@@ -109,7 +109,7 @@ test("completions are offered at the cursor, and Escape leaves", async ({ page }
   await expect(field).toBeHidden();
 });
 
-test("nothing typed is lost", async ({ page }) => {
+test("nothing typed is lost @long", async ({ page }) => {
   const field = await openEditor(page);
   const before = await scenario(page);
   const typed = `${before}at 1800ms partion n1 | n2\n`;
@@ -128,7 +128,7 @@ test("nothing typed is lost", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Reopen it" })).toBeHidden();
 });
 
-test("the editor shows the playback position", async ({ page }) => {
+test("the editor shows the playback position @long", async ({ page }) => {
   const field = await openEditor(page);
   await expect(field.locator(".playhead")).toContainText("0.660 s");
   await expect(field.locator(".ahead").first()).toContainText("at 900ms");
@@ -151,7 +151,7 @@ test("the run's events can be read as a list", async ({ page }) => {
   expect(await time(page)).toBe(900_000);
 });
 
-test("clicking a line number or the timeline seeks", async ({ page }) => {
+test("clicking a line number or the timeline seeks @long", async ({ page }) => {
   await openPage(page);
   await player(page).evaluate((element: Player & { pause(): void }) => element.pause());
   await page.locator("button.number").first().click();
@@ -165,7 +165,7 @@ test("clicking a line number or the timeline seeks", async ({ page }) => {
   expect(await time(page)).toBe(0);
 });
 
-test("an edit that changes the past updates the timeline too", async ({ page }) => {
+test("an edit that changes the past updates the timeline too @long", async ({ page }) => {
   const field = await openEditor(page);
   const lanes = () =>
     player(page).evaluate((element: Player & { timeline?: { lanes: unknown } }) =>
@@ -184,7 +184,9 @@ test("an edit that changes the past updates the timeline too", async ({ page }) 
   expect(shown).toBe(await lanes());
 });
 
-test("an invalid draft is set aside when something else changes the scenario", async ({ page }) => {
+test("an invalid draft is set aside when something else changes the scenario @long", async ({
+  page,
+}) => {
   const field = await openEditor(page);
   const before = await scenario(page);
   await field.fill(`${before}at 1800ms partion n1 | n2\n`);
@@ -195,7 +197,9 @@ test("an invalid draft is set aside when something else changes the scenario", a
   await expect(field).toContainText("partion");
 });
 
-test("neither a drag that passes over the timeline nor a right click seeks", async ({ page }) => {
+test("neither a drag that passes over the timeline nor a right click seeks @long", async ({
+  page,
+}) => {
   await openPage(page);
   await page.getByRole("button", { name: "Pause", exact: true }).click();
   const before = await time(page);

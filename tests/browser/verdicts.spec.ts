@@ -37,7 +37,7 @@ test("a check is not judged until the run has exercised it", async ({ page }) =>
   await expect(checks.getByRole("definition")).toHaveText("1 operation");
 });
 
-test("a check that the settings switch off names the setting", async ({ page }) => {
+test("a check that the settings switch off names the setting @long", async ({ page }) => {
   const text = `${TITLE}\nprotocol broadcast\nset order causal\nend 1s\n`;
   const { checks } = await showChecks(page, text);
   await checks.getByText("What each check has examined").click();

@@ -51,14 +51,14 @@ test("Why? names the cause and seeks to it", async ({ page }) => {
   await expect.poll(() => time(page)).toBeLessThan(violationTime());
 });
 
-test("the run can continue after a violation", async ({ page }) => {
+test("the run can continue after a violation @long", async ({ page }) => {
   await playToViolation(page);
   const stopped = await time(page);
   await chooseFromMore(page, "Play on anyway");
   await expect.poll(() => time(page)).toBeGreaterThan(stopped);
 });
 
-test("the rule can be switched on again", async ({ page }) => {
+test("the rule can be switched on again @long", async ({ page }) => {
   await playToViolation(page);
   await page.getByRole("button", { name: /votes on disk/ }).click();
   const text = () => player(page).evaluate((element: Player) => element.scenario);
@@ -68,7 +68,7 @@ test("the rule can be switched on again", async ({ page }) => {
   await expect.poll(text).toContain("with bug");
 });
 
-test("an unmet expectation is reported at the end, and an action extends the run", async ({
+test("an unmet expectation is reported at the end, and an action extends the run @long", async ({
   page,
 }) => {
   await openPage(page);

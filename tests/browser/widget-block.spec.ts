@@ -4,6 +4,7 @@ import type { Page, Route } from "@playwright/test";
 import { addresses } from "../../scripts/lib/addresses.mjs";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
 import { axeViolations } from "./accessibility.js";
+import { variants } from "./player.js";
 import { digestOf, FALLBACK, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
 import { expect, test } from "./test.js";
 
@@ -35,7 +36,7 @@ async function settle(page: Page): Promise<void> {
   });
 }
 
-for (const controls of ["minimal", "full"])
+for (const controls of variants(["minimal", "full"]))
   test(`a block fetches nothing until Play, which keeps the focus: ${controls}`, async ({
     page,
   }) => {
@@ -80,7 +81,9 @@ test("a block with autoplay starts by itself, unless the reader prefers reduced 
   await expect(button(page, "Pause")).toBeVisible();
 });
 
-test("a failed download keeps the picture, and plays when it is tried again", async ({ page }) => {
+test("a failed download keeps the picture, and plays when it is tried again @long", async ({
+  page,
+}) => {
   await page.route(ENGINE, (route) => route.abort());
   await openHost(page, block());
   await button(page, "Play").press("Enter");
@@ -91,7 +94,7 @@ test("a failed download keeps the picture, and plays when it is tried again", as
   await expect(button(page, "Pause")).toBeFocused();
 });
 
-test("a script that uses a waiting block makes it load, and not play", async ({ page }) => {
+test("a script that uses a waiting block makes it load, and not play @long", async ({ page }) => {
   await openHost(page, `<main></main>${block()}`);
   await settle(page);
   const loaded = await page.evaluate(async (text) => {
@@ -177,7 +180,7 @@ for (const [width, drawnFor] of [
   [720, 680],
   [360, 342],
 ] as const)
-  test(`a block's picture is legible in ${width} px, and stepping moves nothing`, async ({
+  test(`a block's picture is legible in ${width} px, and stepping moves nothing @long`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height: 900 });

@@ -1,6 +1,7 @@
 // The element's scripting interface: commands in any order and at any time, and its events.
 import type { Page, Route } from "@playwright/test";
 import { digest } from "../../scripts/lib/engine.mjs";
+import { variants } from "./player.js";
 import { digestOf, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
 import { expect, test } from "./test.js";
 
@@ -20,7 +21,7 @@ const LISTENS = `<script>
     document.querySelector("happens-before").addEventListener(name, ({ detail }) => heard.push([name, detail]));
 </script>`;
 
-for (const controls of ["minimal", "full"]) {
+for (const controls of variants(["minimal", "full"])) {
   const open = async (page: Page, attributes = "", text = RAFT) => {
     const tag = `<happens-before controls="${controls}" ${attributes}><pre>${text}</pre></happens-before>`;
     const complaints = await openHost(page, tag + LISTENS);
@@ -41,7 +42,9 @@ for (const controls of ["minimal", "full"]) {
     await expect.poll(() => digestOf(page)).toBe(await digest(OTHER));
   });
 
-  test(`commands keep their order while the engine is loading: ${controls}`, async ({ page }) => {
+  test(`commands keep their order while the engine is loading: ${controls} @long`, async ({
+    page,
+  }) => {
     const held: Route[] = [];
     await page.route(/happens_before_bg.*\.wasm\.gz$/, (route) => void held.push(route));
     await openHost(
@@ -59,7 +62,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await textOf(page)).toContain("at 426ms crash n1\n");
   });
 
-  test(`commands for a scenario that is loading do not go to the next: ${controls}`, async ({
+  test(`commands for a scenario that is loading do not go to the next: ${controls} @long`, async ({
     page,
   }) => {
     await open(page);
@@ -73,7 +76,9 @@ for (const controls of ["minimal", "full"]) {
     expect(await textOf(page)).not.toContain("crash n1");
   });
 
-  test(`an engine that cannot be fetched is an error event: ${controls}`, async ({ page }) => {
+  test(`an engine that cannot be fetched is an error event: ${controls} @long`, async ({
+    page,
+  }) => {
     await page.route(/happens_before_bg.*\.wasm\.gz$/, (route) => route.abort());
     await open(page);
     expect(await names(page)).toEqual(["error"]);
@@ -102,7 +107,9 @@ for (const controls of ["minimal", "full"]) {
     expect(await textOf(page)).not.toContain("crash n2");
   });
 
-  test(`a run that opens at its end fires ready before end: ${controls}`, async ({ page }) => {
+  test(`a run that opens at its end fires ready before end: ${controls} @long`, async ({
+    page,
+  }) => {
     await open(page, 'at="2s"');
     const detail = { time: 2_000_000, digest: await digest(RAFT) };
     await expect
@@ -127,7 +134,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await timeOf(page)).toBe(2_000_000);
   });
 
-  test(`a run keeps playing, or stays paused, when it is added again: ${controls}`, async ({
+  test(`a run keeps playing, or stays paused, when it is added again: ${controls} @long`, async ({
     page,
   }) => {
     await open(page, "autoplay");
@@ -144,7 +151,7 @@ for (const controls of ["minimal", "full"]) {
     }
   });
 
-  test(`play restarts an ended run, and moving the tag does not pause it: ${controls}`, async ({
+  test(`play restarts an ended run, and moving the tag does not pause it: ${controls} @long`, async ({
     page,
   }) => {
     await open(page, 'at="2s"');
@@ -169,7 +176,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await ink("afterprint")).toBe("rgb(243, 240, 233)");
   });
 
-  test(`it follows a change of the page's background: ${controls}`, async ({ page }) => {
+  test(`it follows a change of the page's background: ${controls} @long`, async ({ page }) => {
     await open(page);
     await page.evaluate(() => document.body.setAttribute("style", "background: #111; color: #eee"));
     const ground = () =>
@@ -179,14 +186,14 @@ for (const controls of ["minimal", "full"]) {
     await expect.poll(ground).toBe("rgb(17, 17, 17)");
   });
 
-  test(`a phone's page does not get wider: ${controls}`, async ({ page }) => {
+  test(`a phone's page does not get wider: ${controls} @long`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     await open(page, 'at="900ms"');
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   });
 }
 
-test("a run that opens at a late time fires ready at that time", async ({ page }) => {
+test("a run that opens at a late time fires ready at that time @long", async ({ page }) => {
   const text = RAFT.replace("end 2s", "end 900s");
   await openHost(page, `<happens-before at="600s"><pre>${text}</pre></happens-before>${LISTENS}`);
   await expect

@@ -40,7 +40,7 @@ test("plays under a strict policy, and leaves the page as it was", async ({ page
   expect(complaints).toEqual([]);
 });
 
-test("ten tags share one engine, and only the visible one requests frames", async ({ page }) => {
+test("ten tags share one engine, and only the visible one requests frames @long", async ({ page }) => {
   const engines: string[] = [];
   page.on("request", (request) => {
     if (request.url().endsWith(".wasm.gz")) engines.push(request.url());
@@ -128,7 +128,7 @@ test("nothing is fetched until the tag nears the viewport, and commands are queu
   await expect.poll(() => tagOf(page).evaluate((tag: Tag) => tag.scenario)).toContain("crash n2");
 });
 
-test("fallback content is shown until the run plays", async ({ page }) => {
+test("fallback content is shown until the run plays @long", async ({ page }) => {
   await openHost(page, `<happens-before>${FALLBACK}<pre>${RAFT}</pre></happens-before>`);
   await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
   const still = page.getByAltText("A still");
@@ -159,7 +159,7 @@ test("fires events, and gives the same run as the engine does elsewhere", async 
 });
 
 for (const controls of ["minimal", "full"])
-  test(`a change of a node's state fires an event: ${controls}`, async ({ page }) => {
+  test(`a change of a node's state fires an event: ${controls} @long`, async ({ page }) => {
     const said = ['when crash say "One."', 'when crash say "Two."'].join("\n");
     const text = RAFT.replace("end 2s", `${said}\nat 900ms crash leader\nend 910ms`);
     const tag = `<happens-before at="890ms" controls="${controls}"><pre>${text}</pre></happens-before>`;
@@ -196,7 +196,7 @@ test("reports an error with its position, and plays once it is fixed", async ({ 
   expect(complaints).toEqual([]);
 });
 
-test("the full player also shows an error in place of the run", async ({ page }) => {
+test("the full player also shows an error in place of the run @long", async ({ page }) => {
   const broken = RAFT.replace("nodes 3", "nodes many");
   await openHost(page, `<happens-before controls="full"><pre>${broken}</pre></happens-before>`);
   await expect(tagOf(page).getByRole("alert")).toContainText("Line 3: nodes many");
@@ -206,7 +206,7 @@ test("the full player also shows an error in place of the run", async ({ page })
   await expect(tagOf(page).getByRole("alert")).toHaveCount(0);
 });
 
-test("repeated errors add the style sheet only once", async ({ page }) => {
+test("repeated errors add the style sheet only once @long", async ({ page }) => {
   await openHost(page, `<happens-before controls="full"><pre>protocol x1</pre></happens-before>`);
   const sheets = () =>
     tagOf(page).evaluate((tag) => tag.shadowRoot?.adoptedStyleSheets.length ?? 0);
@@ -237,7 +237,7 @@ const LATE: Record<string, [part: RegExp, tag: string, shown: string | RegExp]> 
   ],
 };
 for (const [what, [part, tag, shown]] of Object.entries(LATE))
-  test(`a failed download is reported, and can be retried: ${what}`, async ({ page }) => {
+  test(`a failed download is reported, and can be retried: ${what} @long`, async ({ page }) => {
     await page.route(part, (route) => route.abort());
     await openHost(page, `${tag}</happens-before>`);
     const alert = tagOf(page).getByRole("alert");
@@ -249,7 +249,9 @@ for (const [what, [part, tag, shown]] of Object.entries(LATE))
     await expect(alert).toHaveCount(0);
   });
 
-test("only a fallback picture of the chosen view stays until the run plays", async ({ page }) => {
+test("only a fallback picture of the chosen view stays until the run plays @long", async ({
+  page,
+}) => {
   await openHost(
     page,
     `<happens-before><div class="highlight"><pre>${RAFT}</pre></div></happens-before>
@@ -261,7 +263,9 @@ test("only a fallback picture of the chosen view stays until the run plays", asy
   await expect(page.getByRole("link", { name: "The run" })).toBeHidden();
 });
 
-test("a run keeps its position when the tag is moved or its controls change", async ({ page }) => {
+test("a run keeps its position when the tag is moved or its controls change @long", async ({
+  page,
+}) => {
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before><main></main>`);
   await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
   await tagOf(page).evaluate((tag: Tag) => {
@@ -378,7 +382,7 @@ const BUSY = {
 ${'when append again say "{node} sends."\n'.repeat(300)}end 3600s\n`,
 };
 for (const [what, text] of Object.entries(BUSY)) {
-  test(`a run ${what} keeps the page responsive`, async ({ page }) => {
+  test(`a run ${what} keeps the page responsive @long`, async ({ page }) => {
     await openHost(
       page,
       `<button>Press</button><happens-before at="3600s"><pre>${text}</pre></happens-before>`,
@@ -389,7 +393,7 @@ for (const [what, text] of Object.entries(BUSY)) {
   });
 }
 
-test("end fires however the end is reached, and a looping run restarts", async ({ page }) => {
+test("end fires however the end is reached, and a looping run restarts @long", async ({ page }) => {
   for (const controls of ["minimal", "full"]) {
     await openHost(
       page,
@@ -410,7 +414,7 @@ test("end fires however the end is reached, and a looping run restarts", async (
   }
 });
 
-test("the verdict on an unmet expectation fires before end", async ({ page }) => {
+test("the verdict on an unmet expectation fires before end @long", async ({ page }) => {
   for (const controls of ["minimal", "full"]) {
     await openHost(
       page,
@@ -437,7 +441,7 @@ test("the verdict on an unmet expectation fires before end", async ({ page }) =>
 const OTHER = RAFT.replace("A short run", "Another run").replace("seed 7", "seed 8");
 const textOf = (page: Page) => tagOf(page).evaluate((tag: Tag) => tag.scenario);
 
-test("the tag plays the scenario that it was given last", async ({ page }) => {
+test("the tag plays the scenario that it was given last @long", async ({ page }) => {
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before>`);
   await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
   // Change another attribute while the new scenario is still loading.
@@ -480,7 +484,7 @@ test("the tag plays the scenario that it was given last", async ({ page }) => {
   await expect.poll(() => textOf(page)).toBe(RAFT);
 });
 
-test("a tag that is removed before its engine has loaded does not play", async ({ page }) => {
+test("a tag that is removed before its engine has loaded does not play @long", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/full_engine_bg.*\.wasm\.gz$/, (route) => void held.push(route));
   const text = 'protocol gossip\nat 0s say "A rumour."\nend 100ms\n';
@@ -506,14 +510,14 @@ test("a tag that is removed before its engine has loaded does not play", async (
   expect(await told).toEqual([1]);
 });
 
-test("a run that was left at its end plays again", async ({ page }) => {
+test("a run that was left at its end plays again @long", async ({ page }) => {
   await openHost(page, `<happens-before at="2s"><pre>${RAFT}</pre></happens-before>`);
   await tagOf(page).getByRole("button", { name: "Play again" }).click();
   await expect.poll(() => timeOf(page)).toBeLessThan(1_900_000);
   await expect(tagOf(page).getByRole("button", { name: "Pause" })).toBeVisible();
 });
 
-test("the playground link opens the run, however soon it is clicked", async ({ page }) => {
+test("the playground link opens the run, however soon it is clicked @long", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/\/share-.*\.js$/, (route) => void held.push(route));
   await openHost(page, `<happens-before at="900ms"><pre>${RAFT}</pre></happens-before>`);
@@ -526,7 +530,9 @@ test("the playground link opens the run, however soon it is clicked", async ({ p
 });
 
 for (const controls of ["minimal", "full"])
-  test(`turns dark with a page that follows the system's theme: ${controls}`, async ({ page }) => {
+  test(`turns dark with a page that follows the system's theme: ${controls} @long`, async ({
+    page,
+  }) => {
     await openHost(
       page,
       `<meta name="color-scheme" content="light dark"><happens-before controls="${controls}"><pre>${RAFT}</pre></happens-before>`,

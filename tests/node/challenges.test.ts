@@ -10,6 +10,7 @@ import { codeOf } from "../../web/player/code/program.js";
 import { labStageOf, notesIn } from "../../web/player/panels/tasks.js";
 import { lessonsOf } from "../../web/site/course/library.js";
 import { proseOf } from "../../web/site/course/model.js";
+import { isLong } from "../sample.js";
 
 const LOST_VALUE = /The final read at n\d+ lacks/;
 const UNAVAILABLE = /Only \d+ of \d+ operations succeeded/;
@@ -60,7 +61,6 @@ const CHALLENGES: Record<string, Record<string, RegExp>> = {
 
 /** The challenges with 25 nodes, which only the long set plays. */
 const HEAVY = new Set(["3d", "3e"]);
-const isLong = process.env["HAPPENS_BEFORE_ALL"] !== undefined;
 
 const steps = lessonsOf(compileCourse().course)
   .flatMap((lesson) => lesson.steps)

@@ -10,6 +10,8 @@ import { replay } from "../../web/site/answers/replay.js";
 import { tasksOf } from "../../web/site/course/claims.js";
 import { lessonsOf } from "../../web/site/course/library.js";
 import { proseOf } from "../../web/site/course/model.js";
+import { isLong } from "../sample.js";
+import { firstFailure } from "./raft-programs.js";
 
 const stages = tasksOf(lessonsOf(compileCourse().course)).flatMap(({ step, task }) => {
   const name = labStageOf(task);
@@ -30,7 +32,7 @@ test("each stage starts from the previous stage's solution", () => {
   );
 });
 
-describe.each(stages)("$name", { timeout: 600_000 }, ({ step, goal, solution }) => {
+describe.each(stages)("$name", { timeout: 600_000 }, ({ name, step, goal, solution }) => {
   const judge = (scenario: string) =>
     replay(Engine, { scenario, source: exerciseSource(step), goals: [goal] }).assessments[0];
 
@@ -43,7 +45,12 @@ describe.each(stages)("$name", { timeout: 600_000 }, ({ step, goal, solution }) 
     });
   });
 
-  test("the solution passes every seed", () => {
+  test.skipIf(isLong)("the solution passes the first two seeds", async () => {
+    expect(await firstFailure(Number(name.at(-1)), solution, [1, 2])).toBeUndefined();
+  });
+
+  // The first stage has few seeds, and one node.
+  test.runIf(isLong || name === "raft-1")("the solution passes every seed", () => {
     expect(judge(Engine.with_program(step.text, solution))).toMatchObject({
       reached: 0,
       objection: "",

@@ -4,9 +4,9 @@ import { expect, test } from "vitest";
 import { labTest } from "../../web/engine/builds.js";
 import { Engine, loadEngine } from "../../web/engine/engine.js";
 import { mutantsOf } from "../lab/mutate.mjs";
+import { isLong } from "../sample.js";
 import { RAFTS } from "./raft-programs.js";
 
-const isLong = process.env["HAPPENS_BEFORE_ALL"] !== undefined;
 const SAMPLE = 3;
 
 function failing(code: string): string | undefined {

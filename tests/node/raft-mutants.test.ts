@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
 import { loadEngine } from "../../web/engine/engine.js";
 import { mutantsOf } from "../lab/mutate.mjs";
+import { isLong } from "../sample.js";
 import { firstFailure, RAFTS, rulesIn, seedsUpTo } from "./raft-programs.js";
 
-const isLong = process.env["HAPPENS_BEFORE_ALL"] !== undefined;
 const playsAllSeeds = process.env["HAPPENS_BEFORE_MUTANTS"] === "all";
 const DAY_MS = 86_400_000;
 /** Most mutants fail soonest in this order. */

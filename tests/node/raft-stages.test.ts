@@ -2,6 +2,7 @@
 // tests run under Node, where a JavaScript node is several times as fast as in the command.
 import { beforeAll, describe, expect, test } from "vitest";
 import { loadEngine } from "../../web/engine/engine.js";
+import { isLong } from "../sample.js";
 import {
   CLASSIC_BUGS,
   edited,
@@ -22,7 +23,6 @@ import {
   UNFINISHED,
 } from "./raft-programs.js";
 
-const isLong = process.env["HAPPENS_BEFORE_ALL"] !== undefined;
 const HOUR_MS = 3_600_000;
 
 const hinted = async (stage: number, code: string) =>
@@ -45,19 +45,26 @@ describe("correct programs", { timeout: HOUR_MS }, () => {
     },
   );
 
-  test.each<[string, string]>([
+  const others: [string, string][] = [
     ["in the style of etcd", RAFTS.ticks],
     ["with RPCs and leases", RAFTS.rpc],
     ["with classes", PLAIN],
     ["with forwarding and ReadIndex", TUNED],
     ["with forwarding and leases", edited(TUNED, [["LEASE = false", "LEASE = true"]])],
     ...[...STYLES, ...QUIRKS].map(([name, edits]): [string, string] => [name, program(...edits)]),
-  ])("another Raft passes: %s", async (_, code) => {
-    for (const stage of isLong ? [2, 3, 4, 5] : [5])
-      expect(
-        await firstFailure(stage, code, isLong ? undefined : [1, 4, 6, "1.1"]),
-      ).toBeUndefined();
-  });
+  ];
+  // One that shares no code with the reference, and the two whose reports are the hardest to judge.
+  const isQuick = (name: string) => /of etcd|rare reports|new roles alone/.test(name);
+
+  test.each(others.filter(([name]) => isLong || isQuick(name)))(
+    "another Raft passes: %s",
+    async (_, code) => {
+      for (const stage of isLong ? [2, 3, 4, 5] : [5])
+        expect(
+          await firstFailure(stage, code, isLong ? undefined : [1, 4, 6, "1.1"]),
+        ).toBeUndefined();
+    },
+  );
 
   test.each(UNFINISHED)(
     "what stage $stage teaches fails only the next",

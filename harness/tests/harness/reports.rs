@@ -102,6 +102,7 @@ fn twelve_thousand_operations_shrink_to_the_two_that_matter() {
 }
 
 #[test]
+#[ignore = "long"]
 fn shrinking_that_is_out_of_time_says_so_and_a_long_scenario_goes_into_a_file() {
     let failure = busy().shrinking(ms(0)).try_run().expect_err("both come");
     let report = failure.to_string();

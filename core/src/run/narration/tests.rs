@@ -163,10 +163,11 @@ fn narration_ends_with_a_notice_at_its_limit() {
 /// Every protocol's first scenario, with another seed and a crash.
 #[test]
 fn any_edited_run_is_narrated_the_same_however_it_is_played() {
+    let runs: Vec<Run> =
+        CATALOGUE.iter().map(|entry| Run::new(entry.text).expect("a valid scenario")).collect();
     for protocol in PROTOCOLS {
-        let runs = CATALOGUE.iter().map(|entry| Run::new(entry.text).expect("a valid scenario"));
-        let mut runs = runs.filter(|run| run.declaration().name == protocol.declaration.name);
-        let original = runs.next().expect("a scenario");
+        let original = runs.iter().find(|run| run.declaration().name == protocol.declaration.name);
+        let original = original.expect("a scenario");
         let end_us = original.end_us().unwrap_or(3_000_000).min(3_000_000);
         let text = set_seed(original.text(), original.parsed(), 4_242);
         let text = format!("{text}\nat {}us crash {}\n", end_us / 2 + 1, original.names()[0]);

@@ -215,6 +215,12 @@ pub fn measure(seeds: Range<u64>) -> BTreeMap<(Grade, bool), usize> {
 }
 
 #[test]
+fn a_missing_safeguard_is_named_and_restored() {
+    assert_eq!(measure(fixed_seeds(0..1)), [((Grade::Right, true), 1)].into());
+}
+
+#[test]
+#[ignore = "long"]
 fn each_missing_safeguard_is_named_and_restored() {
     assert_eq!(measure(fixed_seeds(0..KINDS)), [((Grade::Right, true), KINDS as usize)].into());
 }

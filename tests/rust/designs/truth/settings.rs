@@ -4,7 +4,7 @@
 use super::generate::Design;
 use super::why::{Grade, count};
 use super::{findings, plant, played, source};
-use crate::test_seeds::fixed_seeds;
+use crate::test_seeds::{fixed_seeds, test_runs};
 use happens_before::design::answers::Inquiry;
 use happens_before::design::{self, Metric, PartKind, Period, Setting, Subject, Unit};
 use happens_before::language::Draft;
@@ -283,9 +283,8 @@ fn the_generator_has_every_kind_of_part_and_can_plant_every_setting() {
 
 #[test]
 fn mistaken_safeguards_are_named() {
-    for (seed, setting) in
-        fixed_seeds(0..3).zip([Setting::Timeout, Setting::Bulkhead, Setting::RateLimit])
-    {
+    let settings = [Setting::Timeout, Setting::Bulkhead, Setting::RateLimit];
+    for (seed, setting) in fixed_seeds(0..test_runs(3)).zip(settings) {
         assert_eq!(grade(seed, &case(seed, setting).expect("a case"), setting), Grade::Right);
     }
 }

@@ -145,11 +145,18 @@ pub fn count(title: &str, grades: impl IntoIterator<Item = Grade>) -> BTreeMap<G
 }
 
 #[test]
+fn a_planted_cause_is_named() {
+    assert_eq!(measure(fixed_seeds(0..1), 1), [(Grade::Right, 1)].into());
+}
+
+#[test]
+#[ignore = "long"]
 fn each_kind_of_planted_cause_is_named() {
     assert_eq!(measure(fixed_seeds(0..12), 1), [(Grade::Right, 12)].into());
 }
 
 #[test]
+#[ignore = "long"]
 fn two_causes_are_both_named_and_none_is_made_up() {
     assert_eq!(measure(fixed_seeds(0..3), 2), [(Grade::Right, 3)].into());
     assert_eq!(measure(fixed_seeds(0..4), 0), [(Grade::Right, 4)].into());

@@ -109,6 +109,7 @@ fn the_promise_holds_with_any_message_delays() {
 
 /// Random runs exceed the promised time now and then. Only their clock faults may be the reason.
 #[test]
+#[ignore = "long"]
 fn the_promise_holds_with_every_fault_but_those_of_clocks() {
     let trial =
         Trial { protocol: "access", lines: "", bugs: &[], system: System::Wild, nodes: (2, 5) };
