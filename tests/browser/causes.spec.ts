@@ -103,7 +103,7 @@ test("a tag can show the sequence of a run without a violation @long", async ({ 
   expect(complaints).toEqual([]);
 });
 
-test("heartbeats are drawn on request @long", async ({ page }) => {
+test("heartbeats are drawn on request", async ({ page }) => {
   await openAt(page, "partitions-by-key", 1_127_000);
   const dots = page.locator(".hb-routine");
   await expect(page.locator("[data-node=n2]")).toBeVisible();

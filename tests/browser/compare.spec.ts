@@ -66,7 +66,7 @@ test("another protocol plays in sync beside the run, and their divergence is rep
   await expect(twin(page)).toHaveCount(0);
 });
 
-test("the same protocol with a bug plays beside the run @long", async ({ page }) => {
+test("the same protocol with a bug plays beside the run", async ({ page }) => {
   await openAt(page, 600_000);
   await command(page, "same faults");
   const dialog = page.getByRole("dialog", { name: "Compare" });

@@ -132,7 +132,7 @@ test("a drag connects two parts, and the pane changes steps and calls", async ({
   await hasLine(page, "set app->db breaker on");
 });
 
-test("a box is moved by mouse and keys, and keeps its place and its name in a link @long", async ({
+test("a box is moved by mouse and keys, and keeps its place and its name in a link", async ({
   page,
   context,
 }) => {

@@ -72,7 +72,7 @@ test("an event shows its rule, its handler's source, its state changes and its c
   expect(await axeViolations(page, "happens-before")).toEqual([]);
 });
 
-test("a node shows what its last step changed, and a message shows why it was sent @long", async ({
+test("a node shows what its last step changed, and a message shows why it was sent", async ({
   page,
 }) => {
   await openAt(page, markOf("vote").timeUs);

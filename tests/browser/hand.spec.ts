@@ -246,7 +246,7 @@ test("a line dragged across the stage creates a partition, and Escape cancels it
   ]);
 });
 
-test("a click on the partition line heals it @long", async ({ page }) => {
+test("a click on the partition line heals it", async ({ page }) => {
   await openAt(page, 660_000);
   await player(page).evaluate((element: Player & { apply(action: string): void }) =>
     element.apply("partition n3 n4 | n1 n2 n5"),

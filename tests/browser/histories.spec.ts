@@ -205,9 +205,7 @@ test("a parse error is reported with its line, and the next file still opens", a
   await expect(title(page)).toHaveText("Linearizable");
 });
 
-test("the palette opens the history checker, and its examples can be tried", async ({
-  page,
-}) => {
+test("the palette opens the history checker, and its examples can be tried", async ({ page }) => {
   await openPage(page);
   await page.keyboard.press("Control+k");
   await page.keyboard.type("check a history");
@@ -248,7 +246,7 @@ test("a run's client history can be checked, and links back into the run", async
   await expect(timed).toHaveAttribute("aria-pressed", "false");
 });
 
-test("the model and the consistency level can be overridden @long", async ({ page }) => {
+test("the model and the consistency level can be overridden", async ({ page }) => {
   await openCheck(page);
   await drop(page, STALE, "stale.edn", "happens-before-history");
   await expect(title(page)).toContainText("Not linearizable");

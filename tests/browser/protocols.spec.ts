@@ -57,7 +57,7 @@ test("the comparison fits a phone @long", async ({ browser }) => {
   await context.close();
 });
 
-test("a partition's cost is shown for each protocol and side @long", async ({ page }) => {
+test("a partition's cost is shown for each protocol and side", async ({ page }) => {
   await openPage(page, "./#cap-side-by-side");
   await chooseFromMore(page, "Compare");
   const table = page.getByRole("region", { name: "During the partition" });

@@ -169,9 +169,7 @@ test("a click selects an event, and Shift adds a second one @long", async ({ pag
   expect(await chosen(page, "first")).not.toBe(await chosen(page));
 });
 
-test("an event's description shows each of the three kinds of timestamp @long", async ({
-  page,
-}) => {
+test("an event's description shows each of the three kinds of timestamp", async ({ page }) => {
   await openAt(page, "first-election", 300_000);
   await diagram(page).focus();
   await page.keyboard.press("Enter");

@@ -268,7 +268,7 @@ test("a link that names no task is judged too, and leaves the viewer's progress 
   expect(await storedProgress(page)).toEqual([]);
 });
 
-test("an answer to a teacher's own task carries the original, also after a reload @long", async ({
+test("an answer to a teacher's own task carries the original, also after a reload", async ({
   page,
   browser,
 }) => {

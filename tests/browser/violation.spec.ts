@@ -58,7 +58,7 @@ test("the run can continue after a violation @long", async ({ page }) => {
   await expect.poll(() => time(page)).toBeGreaterThan(stopped);
 });
 
-test("the rule can be switched on again @long", async ({ page }) => {
+test("the rule can be switched on again", async ({ page }) => {
   await playToViolation(page);
   await page.getByRole("button", { name: /votes on disk/ }).click();
   const text = () => player(page).evaluate((element: Player) => element.scenario);

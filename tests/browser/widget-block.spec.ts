@@ -176,11 +176,11 @@ test("the player's folder needs no other file, and links only to a known playgro
   expect(outside).toEqual([]);
 });
 
-for (const [width, drawnFor] of [
+for (const [width, drawnFor] of variants([
   [720, 680],
   [360, 342],
-] as const)
-  test(`a block's picture is legible in ${width} px, and stepping moves nothing @long`, async ({
+] as const))
+  test(`a block's picture is legible in ${width} px, and stepping moves nothing`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height: 900 });

@@ -40,7 +40,9 @@ test("plays under a strict policy, and leaves the page as it was", async ({ page
   expect(complaints).toEqual([]);
 });
 
-test("ten tags share one engine, and only the visible one requests frames @long", async ({ page }) => {
+test("ten tags share one engine, and only the visible one requests frames @long", async ({
+  page,
+}) => {
   const engines: string[] = [];
   page.on("request", (request) => {
     if (request.url().endsWith(".wasm.gz")) engines.push(request.url());

@@ -24,6 +24,9 @@ import {
 } from "./raft-programs.js";
 
 const HOUR_MS = 3_600_000;
+/** The other Rafts of `npm test`: one that shares no code with the reference, and the two whose
+ * reports are the hardest to judge. */
+const QUICK_RAFTS = /of etcd|rare reports|new roles alone/;
 
 const hinted = async (stage: number, code: string) =>
   rulesIn((await firstFailure(stage, code)) ?? "");
@@ -53,10 +56,8 @@ describe("correct programs", { timeout: HOUR_MS }, () => {
     ["with forwarding and leases", edited(TUNED, [["LEASE = false", "LEASE = true"]])],
     ...[...STYLES, ...QUIRKS].map(([name, edits]): [string, string] => [name, program(...edits)]),
   ];
-  // One that shares no code with the reference, and the two whose reports are the hardest to judge.
-  const isQuick = (name: string) => /of etcd|rare reports|new roles alone/.test(name);
 
-  test.each(others.filter(([name]) => isLong || isQuick(name)))(
+  test.each(others.filter(([name]) => isLong || QUICK_RAFTS.test(name)))(
     "another Raft passes: %s",
     async (_, code) => {
       for (const stage of isLong ? [2, 3, 4, 5] : [5])
