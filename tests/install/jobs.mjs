@@ -5,6 +5,7 @@ import { once } from "node:events";
 import {
   cpSync,
   existsSync,
+  lutimesSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -17,7 +18,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { launchChromium } from "../../scripts/lib/chromium.mjs";
 import { ROOT } from "../../scripts/lib/stages.mjs";
-import { TARGET_DIR } from "../../scripts/build/wasm-build.mjs";
+import { HAS_ENGINES } from "../../scripts/build/steps.mjs";
 import { pageWithProgram } from "../own-node.mjs";
 
 const SCENARIO = join(ROOT, "tests/compat/stored/stored.hb");
@@ -30,11 +31,15 @@ const STALE_READ = `{:process 0 :type :invoke :f :write :value 1}
 {:process 1 :type :ok :f :read :value 2}
 `;
 
+export const scratch = mkdtempSync(join(tmpdir(), "happens-before-installs-"));
+process.once("exit", () => rmSync(scratch, { recursive: true }));
+
 /** A user's environment: nothing of `npm run` is in it. What is tested here is the way to an
- * install, so the protocols are compiled without optimisation, into a folder that is kept between runs. */
+ * install, so the protocols are compiled without optimisation, into a folder that the installs share. */
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))),
-  CARGO_TARGET_DIR: join(TARGET_DIR, "installs"),
+  CARGO_TARGET_DIR: join(scratch, "target"),
+  [HAS_ENGINES]: "",
   CARGO_INCREMENTAL: "0",
   CARGO_PROFILE_DEV_DEBUG: "0",
   CARGO_PROFILE_DEV_OPT_LEVEL: "0",
@@ -43,8 +48,15 @@ const env = {
   CARGO_PROFILE_RELEASE_OPT_LEVEL: "0",
 };
 
-export const scratch = mkdtempSync(join(tmpdir(), "happens-before-installs-"));
-process.once("exit", () => rmSync(scratch, { recursive: true }));
+/**
+ * Lets the next install use what the last one has compiled. Each clones the same commit, but cargo goes
+ * by the times of files, and would take a new clone for an edit. So the build is dated a day ahead.
+ */
+export function keepBuild() {
+  const tomorrow = new Date(Date.now() + 24 * 3_600_000);
+  for (const path of readdirSync(env.CARGO_TARGET_DIR, { recursive: true }))
+    lutimesSync(join(env.CARGO_TARGET_DIR, path), tomorrow, tomorrow);
+}
 
 function folderFor(name) {
   const folder = join(scratch, name);
