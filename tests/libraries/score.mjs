@@ -13,8 +13,11 @@ import { plant } from "./plant.mjs";
 
 const RESULTS = join(ROOT, "tests/libraries/results.tsv");
 const HEADING = "library\tbug\tfound\tseed";
-/** Each effort's name, with the seeds that it adds. */
-const EFFORTS = { default: undefined, tenfold: "100..1000" };
+/** An effort's name, and the variables that choose its runs. @typedef {[string, Record<string, string>]} Effort */
+/** @type {Effort} */
+const DEFAULT = ["default", {}];
+/** @type {Effort} */
+const TENFOLD = ["tenfold", { HAPPENS_BEFORE_SEEDS: "100..1000" }];
 
 /** The test binaries that have been built. @type {Map<string, string>} */
 const binaries = new Map();
@@ -33,11 +36,11 @@ function build(folder, name) {
 
 /**
  * Runs a bug's test, and returns its report if it fails. It stops there, before the failure is shrunk.
- * @param {Bug} bug @param {string | undefined} seeds @returns {Promise<string | undefined>}
+ * @param {Bug} bug @param {Effort[1]} runs @returns {Promise<string | undefined>}
  */
-function search(bug, seeds) {
+function search(bug, runs) {
   const [folder = "", binary = "", test = ""] = bug.test.split(" ");
-  const env = { ...process.env, PLANTED_BUG: bug.name, HAPPENS_BEFORE_SEEDS: seeds };
+  const env = { ...process.env, PLANTED_BUG: bug.name, HAPPENS_BEFORE_SEEDS: undefined, ...runs };
   const path = binaries.get(binary) ?? build(folder, binary);
   binaries.set(binary, path);
   const child = spawn(path, [test, "--exact", "--include-ignored"], { env });
@@ -56,10 +59,17 @@ function search(bug, seeds) {
   );
 }
 
-/** The least effort that finds a bug, the seed, and the violation. @param {Bug} bug */
-async function measure(bug) {
-  for (const [effort, seeds] of Object.entries(EFFORTS)) {
-    const report = await search(bug, seeds);
+/** The efforts that confirm a row of results.tsv. Of the further seeds, they play only the run that
+ * found the bug. @param {string | undefined} row @returns {Effort[]} */
+function effortsToConfirm(row = "") {
+  const [, , found, run = ""] = row.split("\t");
+  return found === "tenfold" ? [DEFAULT, [found, { HAPPENS_BEFORE_SEED: run }]] : [DEFAULT];
+}
+
+/** The least effort that finds a bug, the seed, and the violation. @param {Bug} bug @param {Effort[]} efforts */
+async function measure(bug, efforts) {
+  for (const [effort, runs] of efforts) {
+    const report = await search(bug, runs);
     if (report === undefined) continue;
     const [, seed] = /HAPPENS_BEFORE_SEED=(\S+)/.exec(report) ?? [];
     return { effort, seed, violation: /^.*: violated.*\n.*/m.exec(report)?.[0] };
@@ -67,8 +77,12 @@ async function measure(bug) {
   return { effort: "missed", seed: "-", violation: "" };
 }
 
-const options = { update: { type: /** @type {const} */ ("boolean") } };
-const { values, positionals } = parseArgs({ options, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { update: { type: "boolean" }, replay: { type: "boolean" } },
+  allowPositionals: true,
+});
+if (values.update && values.replay)
+  throw new Failure("--update needs the whole search, so leave out --replay.");
 const rows = readFileSync(RESULTS, "utf8").trimEnd().split(/\r?\n/).slice(1);
 const results = new Map(rows.map((row) => [row.split("\t", 2).join("\t"), row]));
 const all = LISTS.flatMap(({ library, bugs }) => bugs.map((bug) => ({ library, bug })));
@@ -83,7 +97,8 @@ LISTS.forEach(plant);
 const counts = { default: 0, tenfold: 0, missed: 0, changed: 0 };
 for (const { library, bug } of chosen) {
   const [key, start] = [`${library}\t${bug.name}`, performance.now()];
-  const { effort, seed, violation } = await measure(bug);
+  const efforts = values.replay ? effortsToConfirm(results.get(key)) : [DEFAULT, TENFOLD];
+  const { effort, seed, violation } = await measure(bug, efforts);
   const row = `${key}\t${effort}\t${seed}`;
   const seconds = Math.round((performance.now() - start) / 1000);
   console.log(`${row}\t${seconds} s\t${violation?.replace("\n", " ").slice(0, 160)}`);
@@ -93,7 +108,7 @@ for (const { library, bug } of chosen) {
 }
 console.log(
   `Of ${chosen.length} bugs, the default settings find ${counts.default}, ` +
-    `and ten times the work finds ${counts.default + counts.tenfold}.`,
+    `and ten times the work finds ${values.replay ? "at least " : ""}${counts.default + counts.tenfold}.`,
 );
 if (values.update) {
   const known = all.flatMap(({ library, bug }) => results.get(`${library}\t${bug.name}`) ?? []);
