@@ -4,9 +4,12 @@
 import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";
 import { commandLine, Failure } from "./lib/stages.mjs";
-import { choose, runParts } from "./test/runner.mjs";
+import { choose, listOf } from "./test/choose.mjs";
+import { WANTS_SLOWEST } from "./test/report.mjs";
+import { runParts } from "./test/runner.mjs";
 
-const USAGE = "npm test -- [PART or WORD...] [--list] [--new-seeds | --first-seed NUMBER]";
+const USAGE =
+  "npm test -- [PART or WORD...] [--list] [--slowest] [--new-seeds | --first-seed NUMBER]";
 /** New seeds begin below this. Some tests compute with their seed. */
 const FIRST_SEED_MAX = 1_000_000_000;
 
@@ -15,6 +18,7 @@ const { values, positionals } = commandLine(USAGE, () => {
     options: {
       all: { type: "boolean" },
       list: { type: "boolean" },
+      slowest: { type: "boolean" },
       "new-seeds": { type: "boolean" },
       "first-seed": { type: "string" },
     },
@@ -30,18 +34,22 @@ if (values.all) {
   // The long tests play enough runs to repay optimising every crate.
   process.env["CARGO_PROFILE_DEV_OPT_LEVEL"] = "1";
 }
+if (values.slowest) process.env[WANTS_SLOWEST] = "1";
 const firstSeed = values["new-seeds"] ? String(randomInt(FIRST_SEED_MAX)) : values["first-seed"];
 if (firstSeed !== undefined) process.env["HAPPENS_BEFORE_FIRST_SEED"] = firstSeed;
 
 // The parts read the environment.
-const { LONG_PARTS, SHORT_PARTS } = await import("./test/parts.mjs");
+const { SHORT_PARTS } = await import("./test/parts.mjs");
+const { LONG_PARTS, OUTSIDE_CRATES } = await import("./test/long-parts.mjs");
+const { LINT_PARTS } = await import("./test/lint-parts.mjs");
 const parts = values.all ? [...SHORT_PARTS, ...LONG_PARTS] : SHORT_PARTS;
+/** Released command lines, such as `npm test -- lint` and `npm test -- manifests`, name these. */
+const onRequest = values.all ? LINT_PARTS : [...LINT_PARTS, OUTSIDE_CRATES];
 
 if (values.list) {
-  for (const { name, checks } of parts)
-    console.log(`${name}\n${checks.map((check) => `  ${check.name}`).join("\n")}`);
+  console.log(`${listOf(parts)}\n\nOnly if you name them:\n${listOf(onRequest)}`);
 } else {
-  const chosen = commandLine(USAGE, () => choose(parts, positionals));
+  const chosen = commandLine(USAGE, () => choose(parts, positionals, onRequest));
   if (firstSeed !== undefined) {
     const words = positionals.map((word) => (word.includes(" ") ? `"${word}"` : word));
     const args = [...words, "--first-seed", firstSeed].join(" ");

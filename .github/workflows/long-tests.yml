@@ -11,21 +11,37 @@ env:
   CARGO_INCREMENTAL: "0"
   CARGO_PROFILE_DEV_DEBUG: "0"
 jobs:
+  engines:
+    uses: ./.github/workflows/engines.yml
+
+  lint:
+    needs: engines
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - uses: ./.github/actions/engines
+      - run: npm run lint
+
   part:
+    needs: engines
     strategy:
       fail-fast: false
       matrix:
         parts:
           - rust go units command
           - long-rust
-          - scripts package browser firefox
+          - package browser firefox
           - webkit
           - sweeps fuzzers
           - peers
           - libraries
           - docs
           - installs
-          - selection
+          - outside-crates selection
     runs-on: ubuntu-latest
     timeout-minutes: 360
     steps:
@@ -33,6 +49,9 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
+      # `selection` tests how the engines are built.
+      - if: ${{ !contains(matrix.parts, 'selection') }}
+        uses: ./.github/actions/engines
       # The set-up installs a browser only as root.
       - if: matrix.parts == 'webkit'
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb

@@ -8,15 +8,30 @@ env:
   CARGO_INCREMENTAL: "0"
   CARGO_PROFILE_DEV_DEBUG: "0"
 jobs:
-  # Together, these are `npm test`.
+  engines:
+    uses: ./.github/workflows/engines.yml
+
+  lint:
+    needs: engines
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - uses: ./.github/actions/engines
+      - run: npm run lint
+
+  # This job and the next one are `npm test`.
   parts:
+    needs: engines
     strategy:
       fail-fast: false
       matrix:
         node: [20, 24]
         parts:
-          - rust
-          - scripts package units command
+          - package units
           - browser
     runs-on: ubuntu-latest
     timeout-minutes: 90
@@ -25,7 +40,25 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
+      - uses: ./.github/actions/engines
       - run: .ci/run ${{ matrix.parts }}
+
+  # Both parts need the build of the Rust tests, and only `command` depends on Node's version.
+  native:
+    needs: engines
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+      - uses: ./.github/actions/engines
+      - run: .ci/run rust command
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: .ci/run command
 
   rust:
     strategy:

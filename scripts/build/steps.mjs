@@ -1,6 +1,7 @@
 // The stages of the build, from the sources to web/generated/, the site and the npm package.
+import { existsSync } from "node:fs";
 import { PACKAGES, TOOLCHAIN } from "../lib/setup.mjs";
-import { inBackground, runAsync, runNode } from "../lib/stages.mjs";
+import { Failure, inBackground, runAsync, runNode } from "../lib/stages.mjs";
 import {
   writeAllSources,
   writeCatalogue,
@@ -9,7 +10,7 @@ import {
   writeFirstSources,
   writeProtocolList,
 } from "./assets.mjs";
-import { bind, buildTool, CHECKER, compile, FIRST, FULL, NODES } from "./wasm-build.mjs";
+import { bind, buildTool, CHECKER, compile, FIRST, FULL, NODES, shipped } from "./wasm-build.mjs";
 
 /** @typedef {import("../lib/stages.mjs").Stage} Stage */
 
@@ -56,11 +57,19 @@ export function firstScreen(protocols) {
   return [TOOLCHAIN, begin, PACKAGES, fonts, end];
 }
 
+/** Set by a workflow's job that has downloaded web/generated/ from the job that built it. */
+export const HAS_ENGINES = "HAPPENS_BEFORE_HAS_ENGINES";
+
+function expectEngines() {
+  const missing = [FIRST, ...LATER].map(shipped).find((file) => !existsSync(file));
+  if (missing !== undefined)
+    throw new Failure(`${HAS_ENGINES} is set, but ${missing} is missing. Unset it to build that.`);
+}
+
 /** From a fresh clone to all of web/generated/, as it is shipped. @type {Stage[]} */
-export const GENERATE = [
-  ...firstScreen(FIRST_SCREEN),
-  { name: "other engines and history checker", run: buildRest },
-];
+export const GENERATE = process.env[HAS_ENGINES]
+  ? [TOOLCHAIN, { name: "engines of another job", run: expectEngines }, ...QUICKJS]
+  : [...firstScreen(FIRST_SCREEN), { name: "other engines and history checker", run: buildRest }];
 
 /** The static site in dist/. @type {Stage} */
 export const SITE = {

@@ -7,7 +7,12 @@ import { Failure, ROOT } from "./stages.mjs";
 export const PROTOCOLS = "core/crates/protocols/src";
 const MANIFEST = "core/crates/protocols/Cargo.toml";
 
-/** @typedef {{ name: string, folder: string }} Protocol `name` is the one in scenarios. */
+/**
+ * @typedef {object} Protocol
+ * @property {string} name The one in scenarios.
+ * @property {string} folder
+ * @property {string | undefined} builtOn The folder of a protocol that its feature turns on too.
+ */
 
 /** @param {string} name */
 const isFolder = (name) => existsSync(join(ROOT, PROTOCOLS, name, "mod.rs"));
@@ -21,7 +26,11 @@ export function allProtocols() {
   const folders = features.map(([, name = ""]) => name).filter(isProtocol);
   const alias = (/** @type {string} */ folder) =>
     features.find(([, name = "", target]) => target === folder && !isFolder(name))?.[1];
-  return folders.map((folder) => ({ name: alias(folder) ?? folder, folder }));
+  return folders.map((folder) => ({
+    name: alias(folder) ?? folder,
+    folder,
+    builtOn: features.find(([, name]) => name === folder)?.[2],
+  }));
 }
 
 /** A protocol by its name in scenarios or by its folder's. @param {string} word */

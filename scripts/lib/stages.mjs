@@ -116,11 +116,12 @@ export function beside(args, env) {
 
 /**
  * What a command prints, or undefined when it cannot be started or fails.
- * @param {string} command @param {string[]} args
+ * @param {string} command @param {string[]} args @param {Record<string, string | undefined>} [env]
  */
-export function output(command, args) {
+export function output(command, args, env = {}) {
   const { status, stdout } = spawnSync(command, args, {
     cwd: ROOT,
+    env: { ...process.env, ...env },
     encoding: "utf8",
     stdio: ["ignore", "pipe", "ignore"],
   });

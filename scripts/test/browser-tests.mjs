@@ -1,11 +1,11 @@
-// Runs the tests in Chromium; its failure names those that failed.
+// Runs the tests in Chromium, and returns their times. A failure names those that failed.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
-import { Failure, runNode } from "../lib/stages.mjs";
+import { Failure, run } from "../lib/stages.mjs";
 
 const RESULTS = "test-results/results.json";
 
-/** @typedef {{ results: { error?: { message?: string } }[] }} Test */
+/** @typedef {{ results: { duration: number, error?: { message?: string } }[] }} Test */
 /** @typedef {{ title: string, file: string, line: number, ok: boolean, tests: Test[] }} Spec */
 /** @typedef {{ specs?: Spec[], suites?: Suite[] }} Suite */
 
@@ -19,14 +19,25 @@ function summary({ file, line, title, tests }) {
   return `  ${file}:${line} ${title}\n    ${error.replaceAll(/\s+/g, " ").slice(0, 300)}`;
 }
 
-export function browserTests() {
+/** @param {Spec} spec @returns {import("./report.mjs").Timing} */
+const timingOf = ({ file, title, tests }) => ({
+  name: `${file}: ${title}`,
+  seconds: (tests[0]?.results[0]?.duration ?? 0) / 1000,
+});
+
+const results = () => specs(JSON.parse(readFileSync(RESULTS, "utf8")));
+
+/** @param {string} folder */
+export function browserTests(folder) {
   rmSync(RESULTS, { force: true });
   try {
-    runNode("node_modules/@playwright/test/cli.js", ["test"]);
+    const playwright = ["node_modules/@playwright/test/cli.js", "test"];
+    run(process.execPath, playwright, { HAPPENS_BEFORE_TESTS: folder });
   } catch (error) {
     if (!existsSync(RESULTS)) throw error;
-    const failed = specs(JSON.parse(readFileSync(RESULTS, "utf8"))).filter(({ ok }) => !ok);
+    const failed = results().filter(({ ok }) => !ok);
     if (failed.length === 0) throw error;
     throw new Failure(`${failed.length} failed\n${failed.map(summary).join("\n")}`);
   }
+  return results().map(timingOf);
 }

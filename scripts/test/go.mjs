@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { TOOLCHAIN } from "../lib/setup.mjs";
 import { Failure, output, ROOT, run } from "../lib/stages.mjs";
+import { rustTests } from "./rust-tests.mjs";
 
 /** The module of sandbox/tests/nodes whose tests need Go. */
 export const GO_TESTS = "go_programs::";
@@ -30,6 +31,10 @@ function ensureGo() {
   );
 }
 
+const NAME = "Go programs as nodes";
+const goTests = () =>
+  rustTests(NAME, "--test nodes", { options: `--ignored ${GO_TESTS}`, env: { GO: ensureGo() } });
+
 /** @type {import("./runner.mjs").Part} */
 export const GO_PART = {
   name: "go",
@@ -37,9 +42,9 @@ export const GO_PART = {
   waits: true,
   checks: [
     {
-      name: "Go programs as nodes",
-      run: () =>
-        run("cargo", ["test", "--test", "nodes", "--", "--ignored", GO_TESTS], { GO: ensureGo() }),
+      name: NAME,
+      compile: () => goTests().compile(),
+      run: () => goTests().run(),
     },
   ],
 };

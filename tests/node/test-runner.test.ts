@@ -1,54 +1,151 @@
 import { readFileSync } from "node:fs";
-import { expect, test, vi } from "vitest";
-import { LONG_PARTS, SHORT_PARTS } from "../../scripts/test/parts.mjs";
-import { choose, resultsOf, table } from "../../scripts/test/runner.mjs";
+import { afterEach, expect, test, vi } from "vitest";
+import { allProtocols } from "../../scripts/lib/protocols.mjs";
+import { choose } from "../../scripts/test/choose.mjs";
+import { LINT_PARTS } from "../../scripts/test/lint-parts.mjs";
+import { LONG_PARTS, OUTSIDE_CRATES } from "../../scripts/test/long-parts.mjs";
+import { SHORT_PARTS } from "../../scripts/test/parts.mjs";
+import { groupsOf } from "../../scripts/test/protocol-tests.mjs";
+import { slowestTests, table } from "../../scripts/test/report.mjs";
+import { resultsOf } from "../../scripts/test/runner.mjs";
+import { timingsIn } from "../../scripts/test/rust-tests.mjs";
 
 const PARTS = [...SHORT_PARTS, ...LONG_PARTS];
 
+const chosen = (...words: string[]) => choose(SHORT_PARTS, words, [...LINT_PARTS, OUTSIDE_CRATES]);
 const names = (...words: string[]) =>
-  choose(SHORT_PARTS, words).flatMap(({ checks }) => checks.map(({ name }) => name));
-const passing = (name: string) => ({ name, run: vi.fn() });
-const failing = (name: string) => ({ name, run: () => Promise.reject(new Error("on purpose")) });
+  chosen(...words).flatMap(({ checks }) => checks.map(({ name }) => name));
+const namesOf = (parts: { name: string }[]) => parts.map(({ name }) => name).toSorted();
+const groups = (seed: number) => groupsOf(allProtocols(), seed).map(namesOf);
+
+/** Work that takes this long by the fake clock. */
+const lasting = (seconds: number) => vi.fn(() => void vi.advanceTimersByTime(seconds * 1000));
+const failing = (seconds: number) => () => {
+  vi.advanceTimersByTime(seconds * 1000);
+  throw new Error("on purpose");
+};
+
+function quietly(parts: Parameters<typeof resultsOf>[0]) {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  vi.spyOn(console, "log").mockImplementation(() => {});
+  vi.spyOn(console, "error").mockImplementation(() => {});
+  return resultsOf(parts);
+}
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
 
 test.each([
   ["test.yml", SHORT_PARTS],
   ["long-tests.yml", PARTS],
-])("the jobs of %s run each of its parts once", (file, parts) => {
+])("the jobs of %s run the lint and each of its parts", (file, parts) => {
   const workflow = readFileSync(`.github/workflows/${file}`, "utf8");
-  const run = [...workflow.matchAll(/^ {10}- (.+)$/gm)].flatMap(([, job = ""]) => job.split(" "));
-  expect(run.toSorted()).toEqual(parts.map(({ name }) => name).toSorted());
+  const jobs = workflow.matchAll(/^(?: {10}-| +- run: \.ci\/run) ([a-z -]+)$/gm);
+  const run = new Set([...jobs].flatMap(([, job = ""]) => job.split(" ")));
+  expect([...run].toSorted()).toEqual(namesOf(parts));
+  expect(workflow).toContain("- run: npm run lint\n");
+});
+
+test("the manual's table has each part", () => {
+  const manual = readFileSync("docs/contributing/what-is-tested.md", "utf8");
+  const section = manual.split("\n## The parts\n")[1]?.split("\n## ")[0] ?? "";
+  const rows = [...section.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, name = ""]) => ({ name }));
+  expect(namesOf(rows)).toEqual(namesOf([...LINT_PARTS, ...PARTS]));
 });
 
 test("a word chooses a part, or else the checks that contain it", () => {
   expect(names("browser")).toEqual(["browser tests"]);
-  expect(names("units", "format")).toEqual(["Rust format", "TypeScript format", "unit tests"]);
-  expect(choose(SHORT_PARTS, ["site"])[0]?.needs.at(-1)?.name).toBe("site");
+  expect(chosen("site")[0]?.needs.at(-1)?.name).toBe("site");
   expect(() => names("lint", "sweeps")).toThrow("No part or check is called “sweeps”");
 });
 
+test("the lint and the outside crates run only if they are named", () => {
+  expect(chosen()).toEqual(SHORT_PARTS);
+  expect(names("units", "format")).toEqual(["unit tests", "Rust format", "TypeScript format"]);
+  expect(names("lint")).toEqual(["Rust lint", "TypeScript lint", "Python lint and types"]);
+  expect(namesOf(chosen("scripts", "manifests"))).toEqual(["outside-crates", "scripts"]);
+});
+
+test("each protocol is in one group, which changes with the seed and has no stranger beside Raft", () => {
+  for (const seed of [0, 1]) {
+    expect(namesOf(groupsOf(allProtocols(), seed).flat())).toEqual(namesOf(allProtocols()));
+    expect(groups(seed)).toContainEqual(["commit", "lock", "raft"]);
+  }
+  expect(groups(1)).not.toEqual(groups(0));
+});
+
 test("a failed check lets the others run, and a failed set-up stops only the parts that need it", async () => {
-  vi.spyOn(console, "log").mockImplementation(() => {});
-  vi.spyOn(console, "error").mockImplementation(() => {});
-  const [shared, skipped] = [passing("shared"), passing("skipped")];
-  const rows = await resultsOf([
-    { name: "one", needs: [shared], checks: [failing("bad"), passing("good")] },
-    { name: "two", needs: [shared, failing("missing")], checks: [skipped] },
-    { name: "three", needs: [shared], checks: [passing("last")] },
+  const [shared, skipped] = [{ name: "shared", run: lasting(40) }, lasting(1)];
+  const rows = await quietly([
+    {
+      name: "one",
+      needs: [shared],
+      checks: [
+        { name: "bad", compile: lasting(10), run: failing(5) },
+        { name: "broken", compile: failing(2), run: skipped },
+        { name: "good", compile: lasting(70), run: lasting(20) },
+      ],
+    },
+    {
+      name: "two",
+      needs: [shared, { name: "missing", run: failing(1) }],
+      checks: [{ name: "skipped", run: skipped }],
+    },
+    { name: "three", needs: [shared], checks: [{ name: "last", run: lasting(30) }] },
   ]);
-  vi.restoreAllMocks();
-  expect([shared.run.mock.calls.length, skipped.run.mock.calls.length]).toEqual([1, 0]);
-  const timed = rows.map((row) => ({ ...row, seconds: 40 }));
-  expect(table(timed, 239.7).split("\n")).toEqual([
-    "set-up     FAILED     1:20",
-    "  shared   passed     0:40",
-    "  missing  FAILED     0:40",
-    "one        FAILED     1:20",
-    "  bad      FAILED     0:40",
-    "  good     passed     0:40",
-    "two        not run    0:40",
-    "  skipped  not run    0:40",
-    "three      passed     0:40",
-    "  last     passed     0:40",
-    "all        FAILED     4:00",
+  expect([shared.run.mock.calls.length, skipped.mock.calls.length]).toEqual([1, 0]);
+  expect(table(rows, 119.7).split("\n")).toEqual([
+    "                    compiling    running",
+    "set-up     FAILED        0:41",
+    "  shared   passed        0:40",
+    "  missing  FAILED        0:01",
+    "one        FAILED        1:22       0:25",
+    "  bad      FAILED        0:10       0:05",
+    "  broken   FAILED        0:02",
+    "  good     passed        1:10       0:20",
+    "two        not run",
+    "  skipped  not run",
+    "three      passed                   0:30",
+    "  last     passed                   0:30",
+    "all        FAILED        2:03       0:55",
+    "",
+    "The run took 2:00. Parts that ran side by side add up to more.",
+  ]);
+});
+
+test("the ten slowest tests of each part are listed, the slowest first", async () => {
+  const tests = Array.from({ length: 12 }, (_, seconds) => ({ name: `test ${seconds}`, seconds }));
+  const checks = [
+    { name: "many", run: () => tests },
+    { name: "whole", compile: lasting(60), run: lasting(10.5) },
+  ];
+  const rows = await quietly([
+    { name: "one", needs: [{ name: "build", run: lasting(9) }], checks },
+  ]);
+  const lines = slowestTests(rows).split("\n");
+  expect(lines.slice(0, 3)).toEqual([
+    "The slowest tests of one:",
+    "    11.0 s  test 11",
+    "    10.5 s  whole",
+  ]);
+  expect(lines.slice(10)).toEqual(["     3.0 s  test 3"]);
+});
+
+test("a Rust test's time begins when the line before it ends", () => {
+  const lines = Object.entries({
+    1000: "running 3 tests",
+    3000: "test a::first ... ok",
+    3001: "test a::long ... ignored, needs a book",
+    3501: "test b::panics - should panic ... ok",
+    3502: "test result: ok. 2 passed; 0 failed; 1 ignored; finished in 2.50s",
+    9000: "running 1 test",
+    9250: "test other ... ok",
+  });
+  expect(timingsIn(lines.map(([atMs, text]) => ({ text, atMs: Number(atMs) })))).toEqual([
+    { name: "a::first", seconds: 2 },
+    { name: "b::panics", seconds: 0.5 },
+    { name: "other", seconds: 0.25 },
   ]);
 });

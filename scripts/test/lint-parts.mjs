@@ -1,0 +1,46 @@
+// The parts of `npm run lint`: formatting, the linters and the type checkers.
+import { GENERATE, QUICKJS } from "../build/steps.mjs";
+import { TOOLCHAIN } from "../lib/setup.mjs";
+import { run } from "../lib/stages.mjs";
+import { compiles, DENY, node, ofEachProtocol, OXLINT, STRICT_LINT, TSC } from "./checks.mjs";
+import { pythonChecks } from "./python-checks.mjs";
+
+/** What the formatter looks at; `npm run format` formats it. */
+const SOURCES = ["bin", "web", "sandbox/src", "scripts", "tests", "*.ts", "docs/course/**/*.js"];
+
+/** Leaves out what needs other projects' implementations, and the further copies of the engine. */
+const WITHOUT_PEERS = ["bench", "guests", "wasm-first", "wasm-nodes"]
+  .map((name) => `--exclude happens-before-${name}`)
+  .join(" ");
+
+function rustFormat() {
+  run("cargo", ["fmt", "--all", "--check"]);
+  // rustfmt does not follow the modules that the registry's macro declares.
+  run("rustfmt", ["--check", ...ofEachProtocol("mod.rs")]);
+  run("rustfmt", ["--check", "tests/programs/rust/main.rs"]);
+}
+
+/** @type {import("./runner.mjs").Part[]} */
+export const LINT_PARTS = [
+  {
+    name: "rust-lint",
+    needs: [TOOLCHAIN, ...QUICKJS],
+    runsBeside: true,
+    checks: [
+      { name: "Rust format", run: rustFormat },
+      compiles("Rust lint", `clippy --workspace --all-targets ${WITHOUT_PEERS} ${DENY}`),
+    ],
+  },
+  {
+    name: "scripts",
+    // The page imports the types of the engines' bindings.
+    needs: GENERATE,
+    checks: [
+      node("TypeScript types: page", TSC, "--project", "tsconfig.json"),
+      node("TypeScript types: tools and tests", TSC, "--project", "tsconfig.node.json"),
+      node("TypeScript format", "node_modules/prettier/bin/prettier.cjs", "--check", ...SOURCES),
+      node("TypeScript lint", OXLINT, ...STRICT_LINT),
+      { name: "Python lint and types", run: pythonChecks },
+    ],
+  },
+];
