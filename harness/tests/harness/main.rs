@@ -25,7 +25,7 @@ use {compat::ids, happens_before::kit};
 use happens_before_test::Harness;
 use happens_before_test::happens_before::protocols::raft::Raft;
 
-/// `npm test` has the released copies of the first two, and the others as examples of the documentation.
+/// `npm test` runs the released copies of `store` and `auction`, and the other two as doc tests.
 #[test]
 #[ignore = "long"]
 fn protocols_with_and_without_the_kit_survive_chaos() {
