@@ -29,21 +29,6 @@ const FUZZERS = "--manifest-path fuzz/Cargo.toml";
 /** The settings of `npm test`, for tests of which the part `rust` has played all seeds already. */
 const USUAL = { HAPPENS_BEFORE_ALL: undefined, CARGO_PROFILE_DEV_OPT_LEVEL: undefined };
 
-/** The crates whose long unit tests need a fully optimised build. */
-const LIBRARIES = [
-  "",
-  "-primitives",
-  "-consistency",
-  "-sim",
-  "-render",
-  "-protocols",
-  "-histories",
-  "-maelstrom",
-  "-test",
-]
-  .map((name) => `--package happens-before${name}`)
-  .join(" ");
-
 /** Runs a check for every protocol, and names all that fail. @param {(protocol: Protocol) => void} check */
 function forEachProtocol(check) {
   const failed = allProtocols().filter((protocol) => {
@@ -127,7 +112,7 @@ export const LONG_PARTS = [
     waits: true,
     checks: [
       // Exhaustive exploration, Raft's features mixed, members that come and go, a million broken files.
-      rustTests("long tests", `--release ${LIBRARIES} --lib`, { options: "--ignored" }),
+      rustTests("long unit tests", "--lib", { options: "--ignored" }),
       rustTests("long integration tests", "--test * --bins", {
         options: `--ignored --skip ${GO_TESTS}`,
       }),

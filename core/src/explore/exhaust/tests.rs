@@ -1,6 +1,5 @@
 //! Tests which bugs the model checker finds and at what depth, and that the correct protocols hold
-//! in every state within stated bounds. `npm run test:all` runs the long tests, as does `cargo test
-//! --release -p happens-before --lib exhaust -- --ignored`.
+//! in every state within stated bounds. `npm run test:all` runs the long tests.
 
 use super::{Bounds, Count, Counterexample, Outcome, begin, counterexample_text};
 use crate::catalogue;
