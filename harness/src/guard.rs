@@ -39,6 +39,31 @@ pub fn panic_location(description: &str) -> Option<String> {
     LOCATIONS.with_borrow(|locations| locations.get(description).cloned())
 }
 
+/// Whether the panic with this description happened in the source of the simulator or the harness.
+pub fn is_our_panic(description: &str) -> bool {
+    description.strip_prefix("it panicked at ").is_some_and(|place| is_our_source(place, file!()))
+}
+
+/// Our crates are beside each other, in a checkout or in a registry's folder. `own` is this file's path.
+fn is_our_source(path: &str, own: &str) -> bool {
+    let [path, own] = [path, own].map(|it| it.replace('\\', "/"));
+    match (own.strip_suffix("harness/src/guard.rs"), own.rsplit_once("happens-before-test-")) {
+        (Some(root), _) => path.strip_prefix(root).is_some_and(|file| {
+            ["core/src/", "core/crates/", "harness/src/"].iter().any(|it| file.starts_with(it))
+        }),
+        (_, Some((registry, _))) => path.starts_with(&format!("{registry}happens-before-")),
+        _ => false,
+    }
+}
+
+/// The words for [such a panic](is_our_panic), which follow "because".
+pub fn our_fault(description: &str) -> String {
+    format!(
+        "Happens-Before itself {}. That is no verdict on your code. Please report it, with this scenario.",
+        description.trim_start_matches("it ")
+    )
+}
+
 /// Call this before each run.
 pub fn forget_panics() {
     LOCATIONS.with_borrow_mut(BTreeMap::clear);
@@ -55,6 +80,24 @@ fn remember(info: &PanicHookInfo<'_>) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn our_source_is_told_from_that_of_users_wherever_cargo_keeps_it() {
+        for (own, ours, theirs) in [
+            ("harness/src/guard.rs", "core/crates/sim/src/kernel/clock.rs", "harness/tests/a.rs"),
+            ("/git/hb/harness/src/guard.rs", "/git/hb/core/src/run/mod.rs", "core/src/lib.rs"),
+            (r"C:\hb\harness\src\guard.rs", r"C:\hb\harness\src\play.rs", r"C:\app\src\lib.rs"),
+            (
+                "/crates/happens-before-test-0.2.2/src/guard.rs",
+                "/crates/happens-before-sim-0.2.2/src/lib.rs",
+                "/crates/raft-0.7.0/src/lib.rs",
+            ),
+        ] {
+            assert!(is_our_source(ours, own) && !is_our_source(theirs, own), "{own}");
+        }
+        let message = caught(|| panic!("here")).map_or_else(|it| it, |()| String::new());
+        assert!(is_our_panic(&message), "{message}");
+    }
 
     #[test]
     fn a_panic_within_a_guarded_call_leaves_the_outer_one_guarded() {

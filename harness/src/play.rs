@@ -2,9 +2,9 @@
 //! and the test.
 
 use crate::Harness;
-use crate::clients::{is_store, survival};
+use crate::clients::{endings, is_store, silence, survival};
 use crate::effects::Effects;
-use crate::guard::{caught, forget_panics, panic_location};
+use crate::guard::{caught, forget_panics, is_our_panic, our_fault, panic_location};
 use crate::properties::{Property, Watch};
 use happens_before::check;
 use happens_before::declare::CheckKind;
@@ -23,6 +23,12 @@ const SEARCH_STEPS_MAX: u64 = 2_000_000;
 
 /// The name of the check that a run violates by reaching a limit of the simulator.
 pub const ENDS: &str = "The run comes to its end";
+
+/// The name of the check that fails if the simulator or the harness panics.
+const NO_OWN_PANIC: &str = "Happens-Before does not panic";
+
+/// How often [`Harness::play_until_answered`] looks for replies.
+const ANSWERS_INTERVAL_US: u64 = 250_000;
 
 /// May add lines to a run before each of its steps.
 type React<'a> = &'a mut dyn FnMut(&mut World);
@@ -84,6 +90,10 @@ pub enum Detector {
 pub struct Played {
     /// What the run exercised. It is empty after a panic.
     pub tally: Tally,
+    /// The verdicts on the test's own properties.
+    pub verdicts: Tally,
+    /// Whether a store had not been answering when its faults ended.
+    pub was_silent: bool,
     /// What went wrong, if anything did.
     pub found: Option<Finding>,
     /// How many steps the run took.
@@ -149,10 +159,36 @@ impl<P: Protocol> Harness<P> {
         let mut observers = Observers::new(&self.properties, run);
         let found = first_failure(run, &mut observers, u64::MAX, react)
             .or_else(|| final_failure(run))
+            .or_else(|| observers.watch.judge_exits(run.world()))
             .or_else(|| if search { search_history(run) } else { None });
         let trace = if found.is_some() { run.events().to_vec() } else { Vec::new() };
         let unsettled = observers.unsettled(run).filter(|_| found.is_none());
-        Played { tally: observers.tally(run), found, trace, unsettled, ..Played::default() }
+        let was_silent = self.has_last_reads() && {
+            let calm_us = endings::calm_us(run.parsed());
+            silence::is_silent(run.world(), calm_us.saturating_sub(endings::SUSPICIOUS_US), calm_us)
+        };
+        let (tally, verdicts) = observers.tally(run);
+        Played { tally, verdicts, was_silent, found, trace, unsettled, ..Played::default() }
+    }
+
+    /// Runs a scenario until its store has answered what it owed when the faults ended, or fails.
+    pub(crate) fn play_until_answered(&self, text: &str) -> Result<Played, Vec<Diagnostic>> {
+        let play = |run: &mut Run| {
+            let mut observers = Observers::new(&self.properties, run);
+            let (calm_us, end_us) = (observers.watch.disturbed_us, run.end_us().unwrap_or(PLAY_US));
+            let times = (calm_us..end_us).step_by(ANSWERS_INTERVAL_US as usize).chain([end_us]);
+            for until_us in times {
+                let found = first_failure(run, &mut observers, until_us, &mut |_| {});
+                if found.is_some() {
+                    return Played { found, trace: run.events().to_vec(), ..Played::default() };
+                }
+                if !silence::is_silent(run.world(), calm_us, until_us) {
+                    break;
+                }
+            }
+            Played::default()
+        };
+        Self::with_run(text, play, |_| {})
     }
 
     /// Runs a scenario up to `until_us`, and looks only for failures on the way there.
@@ -218,13 +254,28 @@ struct Observers<'a> {
     seen: EventId,
     /// When a server last started.
     booted_us: u64,
+    /// When the faults ended after which a store's silence has been judged.
+    silence_judged_us: Option<u64>,
 }
 
 impl<'a> Observers<'a> {
     fn new(properties: &'a [Property], run: &Run) -> Observers<'a> {
         let (watch, counter) =
             (Watch::new(properties, run.world()), Counter::new(run.declaration()));
-        Observers { watch, counter, effects: Effects::default(), seen: 0, booted_us: 0 }
+        let effects = Effects::default();
+        Observers { watch, counter, effects, seen: 0, booted_us: 0, silence_judged_us: None }
+    }
+
+    /// Judges a run that stays as it is up to and including `last_us`.
+    fn judge(&mut self, run: &Run, last_us: u64) -> Option<Finding> {
+        self.watch.judge(run.world(), last_us).or_else(|| {
+            let calm_us = self.watch.disturbed_us;
+            let is_due = last_us >= calm_us.saturating_add(silence::DEADLINE_US)
+                && self.watch.is_calm()
+                && is_store(run.declaration())
+                && self.silence_judged_us.replace(calm_us) != Some(calm_us);
+            is_due.then(|| silence::judge(run.world(), calm_us))?
+        })
     }
 
     /// Takes the events since the last call.
@@ -258,14 +309,15 @@ impl<'a> Observers<'a> {
         })
     }
 
-    fn tally(self, run: &Run) -> Tally {
+    /// What the run has exercised, and the verdicts on the test's own properties.
+    fn tally(self, run: &Run) -> (Tally, Tally) {
         let mut tally = self.counter.tally(run.parsed(), run.world(), false);
         tally.merge(&self.effects.tally());
-        self.watch.count(&mut tally);
+        let verdicts = self.watch.count(&mut tally);
         if is_store(run.declaration()) && run.parsed().clients().next().is_some() {
             survival::count(run.world(), self.booted_us, &mut tally);
         }
-        tally
+        (tally, verdicts)
     }
 }
 
@@ -295,7 +347,7 @@ fn first_failure(
         let is_news = std::mem::replace(&mut violations, run.violations().len()) < violations;
         let found = failed_line(run)
             .or_else(|| is_news.then(|| unexpected_violation(run))?)
-            .or_else(|| observers.watch.judge(run.world(), last_us));
+            .or_else(|| observers.judge(run, last_us));
         if found.is_some() {
             return found;
         }
@@ -354,9 +406,13 @@ fn final_failure(run: &mut Run) -> Option<Finding> {
 /// The failure for a panic outside of any handler, such as in the state machine or in `status`.
 pub fn panicked<P: Protocol>(time_us: u64, message: &str) -> Finding {
     let check = const { P::DECLARATION.checks[P::DECLARATION.assertions() as usize].plain };
+    let (check, statement) = match is_our_panic(message) {
+        true => (NO_OWN_PANIC, format!("The test could not go on, because {}", our_fault(message))),
+        false => (check, format!("An assumption of the protocol is broken: {message}.")),
+    };
     Finding {
         check: check.to_string(),
-        statement: format!("An assumption of the protocol is broken: {message}."),
+        statement,
         time_us,
         detector: Detector::Panic,
         location: panic_location(message),

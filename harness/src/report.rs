@@ -38,7 +38,10 @@ impl<P: Protocol> Harness<P> {
         notify(&format!("\n{}\nReplay:    {}", failure.headline(), failure.replay));
         let shrunk = self.shrink(number, failing, notify);
         let (recorded, settings) = with_settings(|| caught(|| self.record(&shrunk, seed)));
-        failure.trace = recorded.unwrap_or_else(|_| Err("the run panics".to_string()));
+        failure.trace = recorded.unwrap_or_else(|message| match guard::is_our_panic(&message) {
+            true => Err(guard::our_fault(&message)),
+            false => Err(format!("the run was played again to record it, and {message}")),
+        });
         let comment = |(name, value): (String, String)| {
             format!(
                 "# The seed draws {}\n",

@@ -1,7 +1,7 @@
 //! Writes the scenario for each seed of a test.
 
 use crate::Harness;
-use crate::clients::{is_store, survival};
+use crate::clients::{is_store, silence, survival};
 use crate::library::OPERATION;
 use crate::play::Unsettled;
 use crate::properties::{Property, When, stable_us};
@@ -49,7 +49,7 @@ impl<P: Protocol> Harness<P> {
     pub(crate) fn extended(&self, text: &str, it: Unsettled) -> Result<String, Vec<Diagnostic>> {
         let mut scenario = parse(text, &[P::DECLARATION])?;
         let settling_us = self.settling_us().unwrap_or(0);
-        let reads_us = if it.awaits_reads { survival::SLOW_READS_US } else { 0 };
+        let reads_us = if it.awaits_reads { silence::DEADLINE_US } else { 0 };
         let end_us = it.calm_us + reads_us.max(settling_us + stable_us(settling_us)) + 1_000;
         let end = Statement::new(Kind::End(end_us.max(scenario.end_us().unwrap_or(0))));
         let busy = scenario.clients().filter(|client| it.is_busy && client.every_us.is_some());
@@ -176,7 +176,7 @@ impl<P: Protocol> Harness<P> {
     }
 
     /// The longest time that a property may take after the last fault, if any waits for that.
-    fn settling_us(&self) -> Option<u64> {
+    pub(crate) fn settling_us(&self) -> Option<u64> {
         let within_us = |property: &Property| match property.when {
             When::Eventually(within_us) => Some(within_us),
             _ => None,

@@ -4,7 +4,7 @@
 //! decides what may change for each kind of failure, and stops when its time is up.
 
 use crate::failure::LINES_SHOWN_MAX;
-use crate::guard::caught;
+use crate::guard::{caught, panic_location};
 use crate::play::{Detector, Finding};
 use crate::sweep::threads;
 use crate::{Harness, Notify, parallel};
@@ -97,7 +97,11 @@ impl<P: Protocol> Harness<P> {
         job.best = failing.clone();
         // The shrinker also plays runs of its own, and these may panic.
         let result = caught(|| self.reduce(&failing, &mut job));
-        if let Err(why) = result.unwrap_or_else(|_| Err("because a smaller run panicked".into())) {
+        let panicked = |message: String| {
+            let place = panic_location(&message).unwrap_or_default();
+            Err(format!("because a smaller run panicked{place}"))
+        };
+        if let Err(why) = result.unwrap_or_else(panicked) {
             let note = format!("# Shrinking stopped early, {why}. A smaller scenario may exist.\n");
             job.best.text.insert_str(0, &note);
         }

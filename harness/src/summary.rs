@@ -1,6 +1,6 @@
 //! What a sweep without a failing run has shown, and what it has not.
 
-use crate::clients::{is_store, survival};
+use crate::clients::{is_store, silence, survival};
 use crate::properties::{Property, SOMETIMES, When};
 use crate::{Tally, effects, seeds};
 use happens_before::declare::Declaration;
@@ -83,6 +83,16 @@ pub fn untested<'a>(
     })
 }
 
+/// A check that was called for, but that no run has decided, and why that fails the sweep.
+pub fn undecided(tally: &Tally) -> Option<(&str, String)> {
+    let (name, counts) = tally.never_judged().find(|(_, counts)| counts.unknown > 0)?;
+    let why = format!(
+        "This is unknown in {} of {} runs, and holds in none. In one, {}. Try shorter runs or fewer clients.",
+        counts.unknown, tally.runs, counts.reason
+    );
+    Some((name, why))
+}
+
 /// Why a sweep with clients has tested nothing, if they got no replies, or none to one kind of request.
 pub fn unanswered(tally: &Tally, declaration: &Declaration) -> Option<String> {
     let subject = match tally.times("operations", "answered") {
@@ -90,9 +100,7 @@ pub fn unanswered(tally: &Tally, declaration: &Declaration) -> Option<String> {
         _ if seeds::is_replay() => return None,
         _ => format!("No `{}` got a reply in any run.", survival::never_answered(tally)?),
     };
-    let advice = " A request needs `io.reply` at the server that has it, within the time of \
-                  `.line(\"set client-timeout 500ms\")`. Leave out of `.workload(…)` what the store does not support.";
-    Some(subject + if is_store(declaration) { advice } else { "" })
+    Some(if is_store(declaration) { format!("{subject} {}", silence::ADVICE) } else { subject })
 }
 
 #[cfg(test)]

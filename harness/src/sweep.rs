@@ -1,12 +1,14 @@
 //! Plays a test's runs in parallel. The result does not depend on the number of threads, because the
 //! runs have an order, and the first that fails is the one that is reported.
 
+use crate::clients::endings;
+use crate::play::Played;
 use crate::seeds::Runs;
 use crate::shrink::Failing;
 use crate::{EXPENSIVE_CHECK_INTERVAL, Harness, effects, parallel};
 use happens_before::explore::Tally;
 use happens_before::explore::vary::RunNumber;
-use happens_before::language::Diagnostic;
+use happens_before::language::{Diagnostic, parse};
 use happens_before::world::Protocol;
 use std::ops::Range;
 
@@ -91,13 +93,10 @@ impl<P: Protocol> Harness<P> {
     fn play_run(&self, number: RunNumber, phase: Option<u64>, tally: &mut Tally) -> Option<End> {
         let (mut text, scope) = self.scenario_for(number);
         let mut judge = |text: &mut String| {
-            let mut played =
-                self.play_varied(text, scope.clone(), phase.is_none_or(|it| it == 0))?;
-            if let Some(unsettled) = played.unsettled {
-                *text = self.extended(text, unsettled)?;
-                played = self.play(text, false)?;
-            }
+            let played = self.play_varied(text, scope.clone(), phase.is_none_or(|it| it == 0))?;
+            let mut played = self.play_other_endings(text, played)?;
             tally.merge(&played.tally);
+            tally.merge(&played.verdicts);
             match played.found.take() {
                 Some(found) => Ok(Some(self.confirm(text, &played, found))),
                 None if phase.is_none_or(|it| it == 1) => Self::check_determinism(text),
@@ -108,6 +107,45 @@ impl<P: Protocol> Harness<P> {
             Ok(found) => found.map(|found| End::Fails(Failing { text, found })),
             Err(diagnostics) => Some(End::Unreadable(text, diagnostics)),
         }
+    }
+
+    /// Plays a run again with each ending that can show more. If one fails, `text` becomes its scenario.
+    fn play_other_endings(
+        &self,
+        text: &mut String,
+        first: Played,
+    ) -> Result<Played, Vec<Diagnostic>> {
+        let (original, was_silent) = (text.clone(), first.was_silent);
+        let mut played = self.settle(text, first)?;
+        let has_deadline = self.settling_us().is_some();
+        if played.found.is_some() || !self.has_last_reads() || !(has_deadline || was_silent) {
+            return Ok(played);
+        }
+        let scenario = parse(&original, &[P::DECLARATION])?;
+        if let Some(mut other) = endings::without_power_cut(&scenario).filter(|_| has_deadline) {
+            let again = self.play(&other, false)?;
+            let again = self.settle(&mut other, again)?;
+            if again.found.is_some() {
+                *text = other;
+                return Ok(again);
+            }
+            played.verdicts = again.verdicts;
+        }
+        if let Some(other) = endings::with_clients_going_on(&scenario).filter(|_| was_silent) {
+            let again = self.play_until_answered(&other)?;
+            if again.found.is_some() {
+                *text = other;
+                return Ok(again);
+            }
+        }
+        Ok(played)
+    }
+
+    /// Plays a run again for longer, if it was too short. `text` then becomes the longer scenario.
+    fn settle(&self, text: &mut String, played: Played) -> Result<Played, Vec<Diagnostic>> {
+        let Some(unsettled) = played.unsettled else { return Ok(played) };
+        *text = self.extended(text, unsettled)?;
+        self.play(text, false)
     }
 }
 

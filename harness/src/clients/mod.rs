@@ -2,7 +2,8 @@
 //!
 //! Implement [`Store`] for your [`Node`], and test [`WithClients`] of it. Every reply is checked for
 //! linearizability. When the faults are over, all servers lose power and restart, and a last client
-//! reads every key. So an acknowledged write that has not survived fails that check too.
+//! reads every key. So an acknowledged write that has not survived fails that check too. A store that
+//! stays silent for a minute without faults fails as well, with or without that power cut.
 //!
 //! ```
 #![doc = include_str!("../../tests/harness/one_server.rs")]
@@ -10,8 +11,10 @@
 //! ```
 
 mod client;
+pub(crate) mod endings;
 mod protocol;
 mod request;
+pub(crate) mod silence;
 pub(crate) mod survival;
 
 pub(crate) use protocol::is_store;

@@ -17,11 +17,8 @@ pub const CHECK: &str = "Acknowledged writes survive";
 /// The default workload. A `put` would hide a lost write, so nothing overwrites `y`.
 pub const WORKLOAD: &str = "put x or get x or append y or get y";
 
-/// The time that a run has for its last reads.
+/// The time that a run has for its last reads. If that is not enough, it is played again for longer.
 pub const READS_US: u64 = 5_000_000;
-
-/// If that is not enough, the run is played again with this much.
-pub const SLOW_READS_US: u64 = 60_000_000;
 
 /// The headings under which a tally counts the operations of each name, and their replies.
 const REQUESTS: &str = "requests";

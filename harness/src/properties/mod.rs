@@ -147,6 +147,7 @@ impl<P: Protocol> Harness<P> {
     /// last quarter. If it is true for only a part of that, the run is played again for another quarter,
     /// with its clients stopped after the faults, and the property must be true from the deadline on.
     ///
+    /// A store's run is played both with and without its last power cut, which would cure a stuck server.
     /// A run in which a fault never ends is not judged, and a test fails if none of its runs is.
     /// Settings such as `loss 5%` are not faults, and they stay.
     #[must_use]

@@ -2,13 +2,18 @@
 
 use super::servers::Changes;
 use super::{Property, SOMETIMES, Test, When};
+use crate::clients::is_store;
 use crate::guard::caught;
 use crate::play::{Detector, Finding};
 use happens_before::diagram::duration_text;
 use happens_before::explore::{CheckCounts, Tally};
+use happens_before::language::{Action, Selector};
+use happens_before::process::NodeId;
 use happens_before::run::seconds;
 use happens_before::view::Status;
+use happens_before::world::jobs::Configuration;
 use happens_before::world::{Loss, TraceEvent, TraceEventKind, World};
+use std::collections::BTreeSet;
 
 /// For how long a property with this deadline must be seen to stay true.
 pub fn stable_us(within_us: u64) -> u64 {
@@ -33,6 +38,10 @@ pub struct Watch<'a> {
     pub disturbed_us: u64,
     /// The fault that has not ended, if there is one.
     open_fault: Option<String>,
+    /// The nodes whose disks have had a fault, which is a reason to exit.
+    bad_disks: BTreeSet<NodeId>,
+    /// Whether the servers are a store, which is judged only while its clients are quiet.
+    is_store: bool,
     /// When a client last began an operation.
     requested_us: u64,
     /// The last moment that has been judged.
@@ -52,6 +61,8 @@ impl<'a> Watch<'a> {
             changes: Changes::new(world),
             disturbed_us: world.plan().at.last().map_or(0, |line| line.time_us),
             open_fault: None,
+            bad_disks: BTreeSet::new(),
+            is_store: is_store(world.members.declaration()),
             requested_us: 0,
             judged_us: 0,
         }
@@ -66,10 +77,42 @@ impl<'a> Watch<'a> {
             Event::Request => return self.requested_us = event.time_us,
             what => matches!(what, Event::Slow | Event::Disk | Event::Clog),
         };
+        if event.what == Event::Disk {
+            self.bad_disks.insert(event.node);
+        }
         if disturbs {
             self.disturbed_us = self.disturbed_us.max(event.time_us);
             self.open_fault = open_fault(world);
         }
+    }
+
+    /// Whether every fault has ended.
+    pub fn is_calm(&self) -> bool {
+        self.open_fault.is_none()
+    }
+
+    /// The failure of a run that has ended, if a server has kept an `eventually` property from being
+    /// judged: it has exited after the last line, and no fault explains that.
+    pub fn judge_exits(&self, world: &World) -> Option<Finding> {
+        let mut properties = self.watched.iter().map(|it| it.property);
+        let property = properties.find(|it| matches!(it.when, When::Eventually(_)))?;
+        let (kernel, last_line) = (&world.kernel, world.plan().at.last()?);
+        let is_unexplained = |id: &NodeId| {
+            let node = kernel.node(*id);
+            node.effective_status() == Status::Down
+                && !node.parting.is_empty()
+                && node.disk.rotten.is_empty()
+                && !self.bad_disks.contains(id)
+        };
+        let node = (0..kernel.servers).map(NodeId).find(is_unexplained)?;
+        let statement = format!(
+            "This cannot be judged, because {} has stopped by itself after the last restart: {}. A \
+             server must keep running once the faults are over.",
+            kernel.name_of(node),
+            kernel.node(node).parting
+        );
+        let restarts_all = last_line.action == Action::Restart(Selector::All);
+        restarts_all.then(|| property.finding(Detector::Run, statement, self.disturbed_us))
     }
 
     /// Whether clients have gone on working after the last fault.
@@ -118,7 +161,7 @@ impl<'a> Watch<'a> {
             };
             *since_us = None;
             // The replicas of a correct store differ whenever a write is under way.
-            if last_us >= deadline_us && !(is_busy && met_us.is_some()) {
+            if last_us >= deadline_us && !(is_busy && (self.is_store || met_us.is_some())) {
                 let statement = late(&wrong, *met_us, now_us.max(deadline_us), self.disturbed_us);
                 return Some(property.finding(
                     Detector::Deadline,
@@ -135,16 +178,22 @@ impl<'a> Watch<'a> {
         watched.since_us.is_some_and(|us| self.judged_us.saturating_sub(us) >= stable_us(within_us))
     }
 
-    /// Whether a property has become true, but the run has not shown that it stays true.
+    /// Whether a property has become true, but the run has not shown that it stays true, or busy
+    /// clients have kept it from being judged at its deadline.
     pub fn is_unsettled(&self) -> bool {
+        let is_due = |within_us| self.is_calm() && self.judged_us >= self.disturbed_us + within_us;
         self.watched.iter().any(|it| match it.property.when {
-            When::Eventually(within_us) => it.met_us.is_some() && !self.has_settled(it, within_us),
+            When::Eventually(within_us) => {
+                (it.met_us.is_some() || is_due(within_us)) && !self.has_settled(it, within_us)
+            }
             _ => false,
         })
     }
 
-    /// Adds the verdicts of a run that has come to its end without a failure.
-    pub fn count(&self, tally: &mut Tally) {
+    /// The verdicts of a run that has come to its end without a failure. The situations that have
+    /// occurred are added to `tally`.
+    pub fn count(&self, tally: &mut Tally) -> Tally {
+        let mut verdicts = Tally::default();
         for watched @ Watched { property, met_us, .. } in &self.watched {
             let mut counts = CheckCounts::default();
             match property.when {
@@ -162,8 +211,9 @@ impl<'a> Watch<'a> {
                 }
                 _ => counts.holds = 1,
             }
-            tally.add_check(&property.name, &counts);
+            verdicts.add_check(&property.name, &counts);
         }
+        verdicts
     }
 }
 

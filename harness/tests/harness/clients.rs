@@ -165,7 +165,7 @@ fn a_store_that_never_answers_the_last_reads_has_not_passed() {
     let failure = test::<STAYS_SILENT>().chaos(1..=1, "crash").seeds(0..5).try_run();
     let failure = failure.expect_err("nothing shows that the writes survive");
     assert_eq!(failure.check, "Acknowledged writes survive");
-    assert!(failure.statement.contains("no read of x was answered"), "{failure}");
+    assert!(failure.statement.contains("No “get x” was answered"), "{failure}");
 }
 
 #[test]
@@ -188,5 +188,6 @@ fn a_store_may_recover_slowly_and_then_go_idle() {
 fn a_kind_of_request_that_is_never_answered_fails_the_test() {
     let failure =
         test::<IGNORES_APPENDS>().seeds(0..5).try_run().expect_err("appends are untested");
-    assert!(failure.statement.starts_with("No `append` got a reply in any run."), "{failure}");
+    assert!(failure.statement.starts_with("No “append y” was answered"), "{failure}");
+    assert!(failure.statement.contains("Leave out of `.workload(…)`"), "{failure}");
 }

@@ -8,6 +8,7 @@ mod buggy_store;
 mod clients;
 mod compat;
 mod connections;
+mod doubts;
 mod failures;
 mod gossip;
 mod library;

@@ -6,8 +6,8 @@ use super::{Failure, REPLAY_STEPS_MAX};
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::run::explain::inspect;
-use crate::world::EventId;
 use crate::world::jobs::Pictures;
+use crate::world::{EventId, World};
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -30,7 +30,8 @@ impl FieldHistory {
         let (mut world, mut history) = (run.world_from(None), FieldHistory::default());
         let servers = (0..world.kernel.servers).map(NodeId);
         // Each server's fields, and its number of steps.
-        let mut nodes: Vec<_> = servers.map(|it| (inspect::fields(&world, it, 0), 0)).collect();
+        let fields = |world: &World, node| inspect::fields(world, node, world.kernel.now_us);
+        let mut nodes: Vec<_> = servers.map(|it| (fields(&world, it), 0)).collect();
         while world.kernel.events <= failure.last_cause && world.kernel.steps < REPLAY_STEPS_MAX {
             let first = world.kernel.events;
             if !world.step() {
@@ -42,7 +43,7 @@ impl FieldHistory {
                 let Some(own) = own.filter(|_| world.members.status(node).is_some()) else {
                     continue;
                 };
-                let now = inspect::fields(&world, node, 0);
+                let now = fields(&world, node);
                 for (name, value) in
                     now.iter().filter(|it| !before.contains(it) && !IGNORED.contains(&&*it.0))
                 {
