@@ -53,6 +53,7 @@ const SLOW_FILES: &[&str] = &[
     "design-cache-errors.hb",
     "design-capacity-cold-cache.hb",
     "design-rare-payment.hb",
+    "design-cure-past-the-end.hb",
     "design-eager-hedge.hb",
     "design-hot-shard.hb",
     "design-monitor-is-needed.hb",

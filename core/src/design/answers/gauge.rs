@@ -7,6 +7,8 @@ use crate::design::{Design, Metric, Period, Subject, Unit};
 use crate::diagram::duration_text;
 use crate::measure::SAMPLE_US;
 use crate::run::Run;
+use crate::world::World;
+use crate::world::jobs::Designs;
 use alloc::format;
 use alloc::string::String;
 
@@ -47,10 +49,45 @@ impl Gauge {
         matches!(self.metric(), Metric::Availability | Metric::HitRatio | Metric::Throughput)
     }
 
+    fn subject_in(&self, design: &Design) -> Option<Subject> {
+        subjects(design).into_iter().find(|it| name_of(design, *it) == self.subject)
+    }
+
+    /// Its value with what has ended after the run's end, if that can add harm to it.
+    pub fn read_after_end(&self, world: &World, (end_us, now_us): (u64, u64)) -> Option<u64> {
+        use Metric::*;
+        let counts_harm = matches!(
+            self.metric(),
+            Errors
+                | ErrorRate
+                | Availability
+                | Refused
+                | Timeouts
+                | MeanLatency
+                | P50
+                | P95
+                | P99
+                | P999
+                | StaleReads
+                | DeadLetters
+                | Oversold
+                | LostUpdates
+                | Incomplete
+        );
+        let period = match self.cover {
+            _ if !counts_harm => return None,
+            Cover::Run | Cover::WorstSince(_) => Period::Run,
+            Cover::Between(from_us, to_us) if to_us >= end_us => {
+                Period::Between(from_us, now_us + SAMPLE_US)
+            }
+            _ => return None,
+        };
+        let subject = self.subject_in(&*world.members.design()?)?;
+        world.members.measure_design(world, now_us, (subject, self.metric()), period)
+    }
+
     pub fn read(&self, run: &Run) -> Option<u64> {
-        let design = run.design()?;
-        let subject =
-            subjects(&design).into_iter().find(|it| name_of(&design, *it) == self.subject)?;
+        let subject = self.subject_in(&*run.design()?)?;
         let read = |period| run.measure_design(subject, self.metric(), period);
         let ends = (1..=run.time_us() / SAMPLE_US).map(|sample| sample * SAMPLE_US);
         let values = ends.filter_map(|to_us| match self.cover {

@@ -17,6 +17,7 @@
 //! assert_eq!(report.headline, "app is a single point of failure.");
 //! ```
 
+mod aftermath;
 mod capacity;
 mod change;
 mod compare;

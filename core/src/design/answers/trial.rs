@@ -1,6 +1,7 @@
 //! Plays one run of an inquiry in slices, and observes what the questions need to know about it.
 
 use super::SECOND_US;
+use super::aftermath::{Aftermath, Draining};
 use super::gauge::Gauge;
 use super::goals::asks_for_better;
 use super::measurements::{Measured, measure_all, name_of};
@@ -34,6 +35,9 @@ pub struct Job {
     /// Whether the answer reads neither its critical path nor its diagnosis, which can depend on that.
     #[cfg_attr(feature = "serde", serde(default))]
     pub(super) skips_spans: bool,
+    /// Whether it is played on until its unfinished work has ended.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub(super) has_aftermath: bool,
     /// Why there is no scenario, if the change that it was to have is not possible.
     pub(super) refusal: Option<String>,
 }
@@ -60,6 +64,7 @@ impl Job {
             focus,
             gauges: Vec::new(),
             skips_spans: false,
+            has_aftermath: false,
             refusal: None,
         }
     }
@@ -155,6 +160,8 @@ pub struct Observation {
     pub(super) errors: Vec<DataError>,
     /// The checks of those errors that the design promises nothing about.
     pub(super) unpromised: Vec<u8>,
+    /// It is empty unless the job asks for it.
+    pub(super) aftermath: Aftermath,
 }
 
 impl Observation {
@@ -185,6 +192,9 @@ pub struct Trial {
     /// A valid design can give a scenario that is not, for example one that is too long.
     run: Result<Run, String>,
     is_over: bool,
+    /// The result at the run's end, while its world is played on.
+    ended: Option<Observation>,
+    draining: Option<Draining>,
 }
 
 impl Trial {
@@ -199,11 +209,34 @@ impl Trial {
         if job.skips_spans {
             run.iter_mut().for_each(Run::keep_no_spans);
         }
-        Trial { job, is_over: run.is_err(), run }
+        Trial { job, is_over: run.is_err(), run, ended: None, draining: None }
     }
 
     /// Plays about this many steps, and returns whether the run is over.
     pub fn play(&mut self, steps: u64) -> bool {
+        let was_over = self.is_over;
+        if !self.play_to_end(steps) {
+            return false;
+        }
+        if !was_over && self.job.has_aftermath {
+            let seen = self.observe();
+            if let (Ok(run), None) = (&mut self.run, &seen.cut_short) {
+                self.draining = Draining::begin(run);
+            }
+            self.ended = Some(seen);
+        }
+        if let (Ok(run), Some(draining), Some(seen)) =
+            (&mut self.run, &mut self.draining, &mut self.ended)
+        {
+            let steps_max = run.steps().saturating_add(steps);
+            if let Some(aftermath) = draining.play(run.world_mut(), steps_max, &self.job.gauges) {
+                (seen.aftermath, self.draining) = (aftermath, None);
+            }
+        }
+        self.draining.is_none()
+    }
+
+    fn play_to_end(&mut self, steps: u64) -> bool {
         let Ok(run) = &mut self.run else { return true };
         let (end_us, steps_max) = (end_of(run), run.steps().saturating_add(steps));
         while !self.is_over && run.steps() <= steps_max {
@@ -232,6 +265,9 @@ impl Trial {
 
     /// The result so far.
     pub fn observe(&self) -> Observation {
+        if let Some(seen) = &self.ended {
+            return Observation { is_stopped: self.draining.is_some(), ..seen.clone() };
+        }
         let run = match &self.run {
             Ok(run) => run,
             Err(why) => {
@@ -291,6 +327,7 @@ impl Trial {
             values: self.job.gauges.iter().map(|gauge| gauge.read(run)).collect(),
             errors: run.data_errors().iter().map(|it| DataError::clone(it)).collect(),
             unpromised: run.unpromised_data_errors().iter().filter_map(|it| it.check).collect(),
+            aftermath: Aftermath::default(),
         }
     }
 }

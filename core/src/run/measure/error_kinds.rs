@@ -21,6 +21,12 @@ pub fn is_disagreement(error: &DataError) -> bool {
     error.check.is_some_and(|it| CHECKS.last() == Some(&check_name(it)))
 }
 
+/// Whether a check can be judged only once a request's or a message's work has ended.
+pub fn waits_for_work(check: u8) -> bool {
+    let [.., processing] = DATA_CHECKS;
+    [Some(&processing), CHECKS.last()].contains(&Some(&check_name(check)))
+}
+
 pub fn check_name(check: u8) -> &'static str {
     CHECKS.get(usize::from(check)).copied().unwrap_or_default()
 }

@@ -2,6 +2,7 @@
 
 use crate::design::answers::report::{capitalised, value_text};
 use crate::design::answers::trial::Observation;
+use crate::design::answers::verdicts::Status;
 use crate::design::answers::why::problem::Problem;
 use crate::design::{CHECKS, Metric};
 use crate::run::measure::error_kinds::{check_name, is_stale_read};
@@ -125,7 +126,19 @@ impl Runs<'_> {
             }
             (_, error) => {
                 let check = error.as_ref().and_then(|it| it.check).map(check_name);
-                let claim = check.map_or("No read is stale".into(), |it| format!("“{it}” holds"));
+                let has = |status| {
+                    let mut goals = self.after.iter().flat_map(|it| &it.goals);
+                    goals.any(|it| Some(&*it.goal) == check && it.status == status)
+                };
+                let claim = check.map_or("No read is stale".into(), |it| {
+                    if has(Status::NotJudged) {
+                        format!("Nothing puts “{it}” at risk")
+                    } else if has(Status::Unknown) {
+                        format!("Once the work that is unfinished at the end is done, “{it}” holds")
+                    } else {
+                        format!("“{it}” holds")
+                    }
+                });
                 let instead =
                     if before > 0 { format!(", instead of {before}") } else { String::new() };
                 (

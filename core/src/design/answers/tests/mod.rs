@@ -2,6 +2,7 @@
 
 mod explained;
 mod mistakes;
+mod postponed;
 
 use super::failures::{Effect, Recovery};
 use super::report::Found;

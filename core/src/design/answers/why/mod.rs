@@ -140,6 +140,7 @@ impl Why {
             watch_from_us,
             refusal: scenario.err(),
             skips_spans: true,
+            has_aftermath: true,
             ..job
         }
     }

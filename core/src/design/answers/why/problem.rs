@@ -12,7 +12,7 @@ use crate::design::{
 };
 use crate::language::{Expectation, Kind};
 use crate::measure::SAMPLE_US;
-use crate::run::measure::error_kinds::{counts, is_disagreement, is_stale_read};
+use crate::run::measure::error_kinds::{check_name, counts, is_disagreement, is_stale_read};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -51,6 +51,8 @@ pub struct Target {
     /// The goal, or else the worst value that is acceptable.
     goal: Option<(Threshold, bool)>,
     limit: u64,
+    /// Whether what ends after an experiment's end counts too.
+    includes_aftermath: bool,
 }
 
 #[derive(Clone)]
@@ -69,6 +71,30 @@ pub struct Problem {
     pub is_violation: bool,
     /// Whether so few requests show it that any change could remove it by chance.
     pub is_rare: bool,
+}
+
+/// What a run shows about one kind of data error.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CheckOutcome {
+    /// There is none, even once the unfinished work has ended.
+    Kept,
+    Violated,
+    /// There is one only after the run's end.
+    Postponed,
+    /// Some work never ends, and could still lead to one.
+    Undecided,
+}
+
+impl CheckOutcome {
+    /// Stale reads within their bound have no check.
+    fn of(check: Option<u8>, seen: &Observation) -> CheckOutcome {
+        match check {
+            _ if seen.errors.iter().any(|it| it.check == check) => CheckOutcome::Violated,
+            Some(check) if seen.aftermath.violated.contains(&check) => CheckOutcome::Postponed,
+            Some(check) if seen.aftermath.undecided.contains(&check) => CheckOutcome::Undecided,
+            _ => CheckOutcome::Kept,
+        }
+    }
 }
 
 impl Gauges {
@@ -130,7 +156,14 @@ impl Gauges {
 
     fn target(&self, index: usize, seen: &Observation, limit: u64) -> Option<Target> {
         let (gauge, goal) = (self.all[index].clone(), self.goals.get(index).copied());
-        Some(Target { index, gauge, observed: seen.value(index)?, goal, limit })
+        Some(Target {
+            index,
+            gauge,
+            observed: seen.value(index)?,
+            goal,
+            limit,
+            includes_aftermath: false,
+        })
     }
 
     /// The problem with speed or availability and the one with data, the more serious first.
@@ -158,22 +191,23 @@ impl Gauges {
         });
 
         let is_violation = !failed.is_empty();
-        let targets =
-            if is_violation { failed } else { self.worst_change(seen).into_iter().collect() };
+        let targets = if is_violation { failed } else { Vec::from_iter(self.worst_change(seen)) };
+        let targets = Vec::from_iter(targets.into_iter().map(Target::with_aftermath));
         let is_rare = |targets: &[Target]| targets.iter().all(|it| it.is_rare(seen));
-        let phase =
-            targets.first().filter(|it| !is_violation && it.gauge.metric() == Metric::ErrorRate);
-        guards.extend(errors.clone().map(
-            |all| match phase.and_then(|it| seen.value(it.index - 1)) {
-                // A shorter timeout only moves failures into an earlier phase, so the total must fall too.
-                Some(own) => {
-                    let count = seen.whole.get(Metric::Errors).unwrap_or(0).max(own).max(1);
-                    Target { limit: all.observed - all.observed * own / count / 2, ..all }
-                }
-                None => all,
-            },
-        ));
-        let can_move = phase.is_some();
+        let count = seen.whole.get(Metric::Errors).unwrap_or(0);
+        let movable = targets.first().and_then(|it| match is_violation {
+            true => it.excess_failures(seen).filter(|own| 4 * own >= count),
+            false => seen.value(it.index - 1).filter(|_| it.gauge.metric() == Metric::ErrorRate),
+        });
+        guards.extend(errors.clone().map(|all| match movable {
+            // Another timeout only moves failures into another period, so the total must fall too.
+            Some(own) => {
+                let limit = all.observed - all.observed * own / count.max(own).max(1) / 2;
+                Target { limit, ..all.with_aftermath() }
+            }
+            None => all,
+        }));
+        let can_move = movable.is_some();
         let service = (!targets.is_empty()).then(|| Problem {
             is_rare: is_rare(&targets),
             targets,
@@ -200,7 +234,7 @@ impl Gauges {
             let own = of_data
                 .into_iter()
                 .filter(|it| !is_violated(error) && counts(it.gauge.metric(), error));
-            let targets: Vec<Target> = own.collect();
+            let targets: Vec<Target> = own.map(Target::with_aftermath).collect();
             let is_violation = is_violated(error) || !targets.is_empty();
             let (error, guards) = (Some(error.clone()), Vec::from_iter(errors));
             Problem {
@@ -296,8 +330,33 @@ fn phase_ends(source: &Source, period_us: Option<(u64, u64)>) -> Vec<u64> {
 }
 
 impl Target {
+    fn with_aftermath(self) -> Target {
+        Target { includes_aftermath: true, ..self }
+    }
+
     pub fn value(&self, seen: &Observation) -> Option<u64> {
-        seen.value(self.index)
+        let later = seen.aftermath.values.get(self.index).filter(|_| self.includes_aftermath);
+        let values = [seen.value(self.index)?].into_iter().chain(later.copied().flatten());
+        values.max_by_key(|value| self.badness(*value))
+    }
+
+    /// For a goal on the users' failures in a part of the run: how many are too many.
+    fn excess_failures(&self, seen: &Observation) -> Option<u64> {
+        let Cover::Between(from_us, to_us) = self.gauge.cover else { return None };
+        let metrics = [Metric::Availability, Metric::ErrorRate, Metric::Errors];
+        let seconds = from_us.div_ceil(SECOND_US) as usize..(to_us / SECOND_US) as usize;
+        let failures: u64 = seen.intervals.get(seconds)?.iter().map(|it| it.errors).sum();
+        let [observed, limit] = [self.observed, self.limit].map(|it| self.badness(it));
+        (self.gauge.is_of_whole() && metrics.contains(&self.gauge.metric()))
+            .then(|| failures * observed.saturating_sub(limit) / observed.max(1))
+    }
+
+    /// Its value, unless work that has never ended could still add to it.
+    fn judged_value(&self, seen: &Observation) -> Option<u64> {
+        let is_open = self.includes_aftermath
+            && seen.aftermath.is_busy
+            && matches!(self.gauge.metric(), Metric::DeadLetters | Metric::Incomplete);
+        self.value(seen).filter(|_| !is_open)
     }
 
     fn is_met_by(&self, value: u64) -> bool {
@@ -306,7 +365,7 @@ impl Target {
     }
 
     fn is_met_in(&self, seen: &Observation) -> bool {
-        self.value(seen).is_some_and(|value| self.is_met_by(value))
+        self.judged_value(seen).is_some_and(|value| self.is_met_by(value))
     }
 
     /// A value as a number that is 0 at best.
@@ -321,13 +380,15 @@ impl Target {
     /// How much of its badness is left in another run, in percent.
     pub fn left(&self, seen: &Observation) -> u64 {
         let before = self.badness(self.observed).max(1);
-        self.value(seen).map_or(100, |value| self.badness(value).saturating_mul(100) / before)
+        self.judged_value(seen)
+            .map_or(100, |value| self.badness(value).saturating_mul(100) / before)
     }
 
     /// How much of the way to its limit another run has come, in percent.
     fn relief(&self, seen: &Observation) -> u64 {
         let [before, limit] = [self.observed, self.limit].map(|it| self.badness(it));
-        let gain = self.value(seen).map_or(0, |value| before.saturating_sub(self.badness(value)));
+        let gain =
+            self.judged_value(seen).map_or(0, |value| before.saturating_sub(self.badness(value)));
         (gain.saturating_mul(100) / before.saturating_sub(limit).max(1)).min(100)
     }
 
@@ -375,7 +436,13 @@ impl Problem {
     }
 
     pub fn meets_all_goals(&self, seen: &Observation) -> bool {
-        self.goals.iter().all(|it| it.is_met_in(seen)) && violated_data(seen).next().is_none()
+        let is_kept = |check: &u8| CheckOutcome::of(Some(*check), seen) == CheckOutcome::Kept;
+        let is_goal = |name: &str| {
+            seen.goals.iter().any(|it| it.goal == name && it.status != Status::ViolatedAsExpected)
+        };
+        let mut checks = (0..CHECKS.len() as u8).filter(|it| is_goal(check_name(*it)));
+        self.goals.iter().all(|it| it.clone().with_aftermath().is_met_in(seen))
+            && checks.all(|it| is_kept(&it))
     }
 
     /// Whether the requests that it is about use this tier of a database. If they use neither the
@@ -406,7 +473,7 @@ impl Problem {
     pub fn is_gone(&self, seen: &Observation) -> bool {
         match &self.error {
             Some(error) if self.targets.is_empty() => {
-                seen.errors.iter().all(|it| it.check != error.check)
+                CheckOutcome::of(error.check, seen) == CheckOutcome::Kept
             }
             _ => self.targets.iter().all(|it| it.is_met_in(seen)),
         }
@@ -455,7 +522,7 @@ impl Problem {
     pub fn outcome(&self, seen: &Observation) -> String {
         match (self.most_improved(seen), &seen.cut_short) {
             (_, Some(why)) => format!("the run {why}"),
-            (Some(Target { gauge, observed, index, .. }), _) => match seen.value(*index) {
+            (Some(target @ Target { gauge, observed, .. }), _) => match target.value(seen) {
                 Some(value) if value == *observed => {
                     format!("{} is still {}", gauge.name(), gauge.text(value))
                 }
@@ -469,6 +536,11 @@ impl Problem {
             },
             _ if self.is_absent(seen) => "it does not happen".into(),
             _ if self.is_gone(seen) => "it does not happen, but more requests fail".into(),
+            _ if let Some(error) = &self.error => match CheckOutcome::of(error.check, seen) {
+                CheckOutcome::Postponed => "it still happens, after the end of the run".into(),
+                CheckOutcome::Undecided => "some work never ends, so it may still happen".into(),
+                _ => "it still happens".into(),
+            },
             _ => "it still happens".into(),
         }
     }
