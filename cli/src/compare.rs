@@ -13,8 +13,8 @@ use happens_before::catalogue::{self, Entry};
 use happens_before::declare::Declaration;
 use happens_before::design::answers::Source;
 use happens_before::explore::{Column, side_by_side};
-use happens_before::language::set_seed;
-use happens_before::protocols::{Registered, find};
+use happens_before::language::{Action, Kind, Scenario, set_seed};
+use happens_before::protocols::{DECLARATIONS, Registered, find};
 use happens_before::run::{Counts, Run};
 use happens_before::world::Limit;
 use serde::Serialize;
@@ -50,6 +50,9 @@ pub struct Arguments {
 struct Summary {
     status: Status,
     columns: Vec<Column>,
+    /// The protocols that took none of the scenario's operations. Their counts cannot be compared.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    without_operations: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     partition: Vec<partition::Report>,
 }
@@ -117,11 +120,40 @@ pub fn run(arguments: &Arguments) -> Status {
         _ => Status::Holds,
     };
     let partition = partition::reports(&text, &columns);
-    if arguments.json {
-        return print_json(&Summary { status, columns, partition }).max(status);
+    let idle = columns.iter().map(|it| &it.protocol).filter(|it| takes_no_operation(&text, it));
+    let without_operations: Vec<String> = idle.cloned().collect();
+    for name in &without_operations {
+        let other = protocol_with_operations(&text, name).map(|it| format!(" Try {it} instead."));
+        eprintln!(
+            "warning: {name} takes none of the scenario's operations, so it has no figures.{}",
+            other.unwrap_or_default()
+        );
     }
-    out!("{}{}", table(&columns), partition::table(&partition));
+    if arguments.json {
+        return print_json(&Summary { status, columns, without_operations, partition }).max(status);
+    }
+    out!("{}{}", table(&columns, &without_operations), partition::table(&partition));
     status
+}
+
+/// Whether a client of this scenario makes a request.
+fn has_operations(scenario: &Scenario) -> bool {
+    let is_request = |kind: &Kind| matches!(kind, Kind::At { action, .. } | Kind::When { then: action, .. } if matches!(action, Action::Request(..)));
+    scenario.clients().any(|it| !it.operations.is_empty())
+        || scenario.lines().any(|it| is_request(it.1))
+}
+
+/// Whether the scenario has operations, and this protocol understands none of them.
+fn takes_no_operation(text: &str, protocol: &str) -> bool {
+    let Ok(own) = Run::new(text) else { return false };
+    let other = own.switched(protocol).and_then(|it| Run::new(&it.text));
+    has_operations(own.parsed()) && !other.is_ok_and(|it| has_operations(it.parsed()))
+}
+
+/// A relative of this protocol that takes the scenario's operations, as `multipaxos` is of `paxos`.
+fn protocol_with_operations(text: &str, protocol: &str) -> Option<&'static str> {
+    let mut names = DECLARATIONS.iter().map(|it| it.name).filter(|it| it.contains(protocol));
+    names.find(|it| !takes_no_operation(text, it))
 }
 
 /// The arguments to use, if protocols were given in place of files.
@@ -137,7 +169,9 @@ fn meant_command(Arguments { file, other, .. }: &Arguments) -> Option<String> {
     others.first()?;
     let names: Vec<&str> = first.iter().chain(&others).map(|it| it.name).collect();
     let fits = |entry: &&Entry| {
-        Run::new(entry.text).is_ok_and(|run| names.iter().all(|name| run.switched(name).is_ok()))
+        let runs =
+            |run: &Run, name| run.switched(name).is_ok() && !takes_no_operation(entry.text, name);
+        Run::new(entry.text).is_ok_and(|run| names.iter().all(|name| runs(&run, name)))
     };
     let scenario = match first {
         Some(protocol) => {
@@ -185,19 +219,35 @@ const ROWS: [Row; 18] = [
     ("client bytes", |c| c.counts.client_bytes.to_string()),
     ("disk syncs", |c| c.counts.syncs.to_string()),
     ("  per answered operation", |c| per_answer(c.counts.syncs, &c.counts)),
-    ("message delays, median (max)", |c| format!("{} ({})", c.counts.rounds, c.counts.rounds_most)),
-    ("  syncs on that path", |c| c.counts.syncs_waited.to_string()),
-    ("response time, median", |c| milliseconds(c.counts.wait)),
-    ("response time, max", |c| milliseconds(c.counts.wait_longest)),
-    ("time unavailable", |c| milliseconds(c.counts.unavailable)),
-    ("  longest outage", |c| milliseconds(c.counts.unavailable_longest)),
+    ("message delays, median (max)", |c| {
+        of_answers(c, format!("{} ({})", c.counts.rounds, c.counts.rounds_most))
+    }),
+    ("  syncs on that path", |c| of_answers(c, c.counts.syncs_waited.to_string())),
+    ("response time, median", |c| of_answers(c, milliseconds(c.counts.wait))),
+    ("response time, max", |c| of_answers(c, milliseconds(c.counts.wait_longest))),
+    ("time unavailable", |c| of_requests(c, milliseconds(c.counts.unavailable))),
+    ("  longest outage", |c| of_requests(c, milliseconds(c.counts.unavailable_longest))),
     ("leaders elected", |c| c.counts.leaders.to_string()),
     ("runs that violate a check", |c| format!("{} of {}", c.violated, c.runs)),
 ];
 
+/// The cell of a figure that there was nothing to measure for.
+const NO_FIGURE: &str = "-";
+
+/// A figure that exists only if an operation was answered.
+fn of_answers(column: &Column, figure: String) -> String {
+    if column.counts.answered > 0 { figure } else { NO_FIGURE.to_string() }
+}
+
+/// A figure that exists only if a client made a request.
+fn of_requests(Column { counts, .. }: &Column, figure: String) -> String {
+    let has_requests = counts.answered + counts.given_up + counts.wait_longest > 0;
+    if has_requests { figure } else { NO_FIGURE.to_string() }
+}
+
 fn per_answer(number: u64, counts: &Counts) -> String {
     match counts.answered {
-        0 => "-".to_string(),
+        0 => NO_FIGURE.to_string(),
         answered => format!("{:.1}", number as f64 / answered as f64),
     }
 }
@@ -206,7 +256,7 @@ fn milliseconds(us: u64) -> String {
     format!("{:.1} ms", us as f64 / 1_000.0)
 }
 
-fn table(columns: &[Column]) -> String {
+fn table(columns: &[Column], without_operations: &[String]) -> String {
     let mut out = format!("{:<31}", "");
     for column in columns {
         let _ = write!(out, "{:>18}", column.title);
@@ -215,7 +265,9 @@ fn table(columns: &[Column]) -> String {
     for (heading, cell) in ROWS {
         let _ = write!(out, "{heading:<31}");
         for column in columns {
-            let _ = write!(out, "{:>18}", cell(column));
+            let is_idle = without_operations.contains(&column.protocol);
+            let _ =
+                write!(out, "{:>18}", if is_idle { NO_FIGURE.to_string() } else { cell(column) });
         }
         out.push('\n');
     }

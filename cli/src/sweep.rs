@@ -444,6 +444,14 @@ fn table(summary: &Summary, tally: &Tally) -> String {
     for NeverJudged { check, reason } in &summary.never_judged {
         let _ = writeln!(out, "\nnot judged in any run: {check} ({reason})");
     }
+    for (check, counts) in tally.checks().filter(|it| it.1.too_early > 0 && it.1.holds > 0) {
+        let (runs, all) = (counted(counts.too_early, "run"), summary.runs);
+        let _ = writeln!(
+            out,
+            "\nholds in {} of {all} runs, and {runs} ended too early to tell: {check}",
+            counts.holds
+        );
+    }
     for seed in summary.unknown.iter().take(PRINTED) {
         let _ = writeln!(
             out,

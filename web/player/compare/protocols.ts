@@ -63,6 +63,12 @@ interface Row {
   readonly value: (column: Column) => string;
 }
 
+/** A figure that exists only if an operation was answered. */
+const ofAnswers =
+  (text: (counts: Counts) => string) =>
+  ({ counts }: Column): string =>
+    counts.answered > 0 ? text(counts) : "–";
+
 const tableRows = (): readonly Row[] => [
   { label: texts.checks, value: ({ checks }) => verdict(checks) },
   ...overallReadings().map(({ label, value }): Row => ({
@@ -74,11 +80,11 @@ const tableRows = (): readonly Row[] => [
   { label: texts.messagesBetweenServers, value: ({ counts }) => countText(counts.messages) },
   { label: texts.messagesPerAnswer, value: ({ counts }) => perAnswer(counts.messages, counts) },
   { label: texts.bytesBetweenServers, value: ({ counts }) => bytesText(counts.bytes) },
-  { label: texts.delaysToAnAnswer, value: ({ counts }) => String(counts.rounds) },
+  { label: texts.delaysToAnAnswer, value: ofAnswers(({ rounds }) => String(rounds)) },
   { label: texts.syncsOfDisks, value: ({ counts }) => countText(counts.syncs) },
-  { label: texts.syncsBeforeAnAnswer, value: ({ counts }) => String(counts.syncs_waited) },
-  { label: texts.medianWait, value: ({ counts }) => millisecondsText(counts.wait) },
-  { label: texts.maximumWait, value: ({ counts }) => millisecondsText(counts.wait_longest) },
+  { label: texts.syncsBeforeAnAnswer, value: ofAnswers((it) => String(it.syncs_waited)) },
+  { label: texts.medianWait, value: ofAnswers(({ wait }) => millisecondsText(wait)) },
+  { label: texts.maximumWait, value: ofAnswers((it) => millisecondsText(it.wait_longest)) },
   { label: texts.timeUnavailable, value: ({ counts }) => millisecondsText(counts.unavailable) },
   { label: texts.leaders, value: ({ counts }) => countText(counts.leaders) },
 ];
