@@ -46,6 +46,8 @@ pub struct Invariants {
     /// Whether something was still broken while the nodes should have been recovering.
     is_disturbed: bool,
     is_finished: bool,
+    /// Whether the results are unknown because a node has not answered its final reads.
+    pub lacks_final_reads: bool,
     pub report: Option<Rc<Report>>,
     pub set_results: Option<Rc<SetResults>>,
     /// What the checks without a violation said when the clients finished.
@@ -108,6 +110,7 @@ impl Checker<Member> for Invariants {
                     if entry.ending.is_none() {
                         self.clues.outages.note(entry.request.kind(), id, &config, kernel);
                     }
+                    self.clues.outages.note_service(id, entry, &config, kernel);
                     self.enter(id, entry, kernel);
                 }
                 if client.is_done() && self.done.insert(id) && !self.is_finished {
@@ -295,6 +298,10 @@ impl Invariants {
                 Ok(Judgement::of(report.operations as u64, "operation", "operations"))
             }
             Verdict::Unknown(why) => Ok(Judgement::Unknown(why)),
+            Verdict::Unanswered(why) => {
+                self.lacks_final_reads = true;
+                Ok(Judgement::Unknown(why))
+            }
             Verdict::Invalid(mut statement, line, others) => {
                 if let Some(advice) = advice::for_result(line, &self.history, &self.clues, config) {
                     statement += &format!(" {advice}");

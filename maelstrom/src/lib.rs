@@ -47,6 +47,7 @@ mod targets;
 mod test_seeds;
 #[cfg(test)]
 mod tests;
+mod visibility;
 mod warnings;
 
 pub use challenges::{CHALLENGES, Challenge};
@@ -127,6 +128,12 @@ pub fn summary(world: &World) -> Option<Summary> {
 /// workload needs them to work together.
 pub fn nodes_never_met(world: &World) -> bool {
     judge_of(world).is_some_and(warnings::nodes_never_met)
+}
+
+/// Whether a test's results are unknown because a node has not answered its final reads, although the
+/// faults were over.
+pub fn lacks_final_reads(world: &World) -> bool {
+    judge_of(world).is_some_and(|judge| judge.lacks_final_reads)
 }
 
 /// Why a test says less than it seems to: its [nodes never met](nodes_never_met), or a module has tried

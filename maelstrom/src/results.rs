@@ -6,9 +6,10 @@ use crate::message::short;
 use crate::refusals;
 use crate::request::{Ending, Request};
 use crate::sets::values_of;
+use crate::visibility;
+use happens_before::process::NodeId;
 use happens_before_histories::{Example, Report};
-use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most characters of the checker's words that a verdict repeats.
 const WORDS_MAX: usize = 700;
@@ -20,7 +21,10 @@ pub enum Verdict<'a> {
     /// What is wrong, the end of the operation that shows it, and lines of the other operations that
     /// are needed to see it.
     Invalid(String, Option<&'a Line>, Vec<&'a Line>),
+    /// The checker could not tell.
     Unknown(String),
+    /// The program has kept it from telling, by not answering.
+    Unanswered(String),
 }
 
 /// `disturbance` says why the nodes may not have been able to recover before the final reads.
@@ -37,17 +41,26 @@ pub fn verdict<'a>(
         Workload::Kafka => anomaly != "unseen",
         _ => anomaly == "unexpected" || anomaly == "duplicated",
     };
+    let is_calm = disturbance.is_none();
     if config.workload.has_final_reads() && !report.anomalies.iter().any(is_certain) {
         let missing = config.workload.is_set().then(|| missing_value(history, config)).flatten();
-        if let Some(why) = disturbance.filter(|_| missing.is_some() || report.verdict == "violated")
-        {
+        let is_wrong = missing.is_some() || report.verdict == "violated";
+        if let Some(why) = disturbance.filter(|_| is_wrong) {
             return Verdict::Unknown(why);
         }
+        let unanswered = silent_node(history).filter(|_| is_calm);
         if !successes(history).any(|(line, _)| line.entry.is_final) {
-            return Verdict::Unknown("no final read succeeded".to_string());
+            let verdict = if unanswered.is_some() { Verdict::Unanswered } else { Verdict::Unknown };
+            return verdict("no final read succeeded".to_string());
         }
         if let Some(missing) = missing {
             return missing;
+        }
+        if let Some(name) = unanswered.filter(|_| !is_wrong).map(|it| config.name(it)) {
+            return Verdict::Unanswered(format!(
+                "no final read succeeded at {name}, although the faults were over, so what it holds \
+                 was not seen; every node must answer again once it has recovered"
+            ));
         }
     }
     match report.verdict {
@@ -76,17 +89,24 @@ pub fn verdict<'a>(
                 part.chain(line.into_iter().flat_map(|it| rivals(it, history, config))).collect(),
             )
         }
-        // A node that stores nothing breaks no rule of the weakest levels.
         _ if (report.verdict == "ok" || report.nothing_to_check)
             && config.workload.has_transactions()
-            && !has_read_a_value(history) =>
+            && let Some(why) = visibility::doubt(history, is_calm) =>
         {
-            Verdict::Unknown("no transaction read a value, so there is nothing to judge".into())
+            Verdict::Unknown(why.into())
         }
         "ok" if config.workload == Workload::LinKv => refusals::verdict(history, config),
         "ok" => Verdict::Valid,
         _ => Verdict::Unknown(in_words(&report.reason)),
     }
+}
+
+/// A node that has had final reads, none of which succeeded.
+fn silent_node(history: &History) -> Option<NodeId> {
+    let mut asked = history.iter().filter(|it| it.entry.is_final).map(|it| it.entry.node);
+    let reads = successes(history).filter(|(line, _)| line.entry.is_final);
+    let answering: BTreeSet<NodeId> = reads.map(|(line, _)| line.entry.node).collect();
+    asked.find(|node| !answering.contains(node))
 }
 
 /// Where the checker names only one operation: the writes that raced with it, or with each other.
@@ -120,14 +140,6 @@ pub fn successes(history: &History) -> impl Iterator<Item = (&Line, &str)> {
     history.iter().filter_map(|line| match &line.entry.ending {
         Some(Ending::Ok(result)) => Some((line, &**result)),
         _ => None,
-    })
-}
-
-/// Whether a read in any transaction returned something other than null or an empty list.
-fn has_read_a_value(history: &History) -> bool {
-    successes(history).any(|(_, result)| {
-        let steps: Vec<Value> = serde_json::from_str(result).unwrap_or_default();
-        steps.iter().any(|step| step[0] == "r" && (step[2].is_number() || step[2][0].is_number()))
     })
 }
 

@@ -92,7 +92,12 @@ impl Test<'_> {
                 )
             )));
         }
-        Ok(verdict)
+        // The lab has its own check of progress.
+        let silence =
+            self.clues.outages.lasting_silence(self.config).filter(|_| !self.config.is_lab);
+        Ok(silence
+            .filter(|_| matches!(verdict, Judgement::Holds(_)))
+            .map_or(verdict, Judgement::Unknown))
     }
 
     fn availability(&self) -> Outcome {

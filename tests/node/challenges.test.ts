@@ -54,8 +54,7 @@ const CHALLENGES: Record<string, Record<string, RegExp>> = {
   "5b": { "5a-single-node": /inconsistent-offsets: /, "5b-wrong-write": LOST_MESSAGE },
   "5c": { "5b-shared-store": TOO_MANY_MESSAGES, "5c-wrong-local-offsets": LOST_MESSAGE },
   "6a": { starter: /after it had itself written/, "6a-wrong-forgetful": /lost-update/ },
-  // The checks allow nodes that never replicate, but the goal does not.
-  "6b": { "6a-single-node": /^every check holds$/, "6b-wrong-waiting": UNAVAILABLE },
+  "6b": { "6a-single-node": /written at another node/, "6b-wrong-waiting": UNAVAILABLE },
   "6c": { "6b-replication": INTERMEDIATE_READ, "6c-wrong-early-writes": INTERMEDIATE_READ },
 };
 

@@ -171,6 +171,34 @@ const PATIENT: Edits = [
   ['  role = "follower";\n  report();', '  role = "follower"; report(); resetElectionTimer();'],
 ];
 
+/** As in Raft's TLA+ specification, a candidate asks itself for its vote, and may give it to a rival first. */
+const ASKS_ITSELF: Edits = [
+  ["votedFor = node.nodeId();", "votedFor = null;"],
+  [
+    'of node.peers()) send(peer, { type: "request_vote"',
+    'of node.nodeIds()) send(peer, { type: "request_vote"',
+  ],
+  ["  countVote(node.nodeId());", ""],
+];
+/** A node that has voted for itself goes on with that election after a restart. */
+const RESUMES_CANDIDACY: Edits = [
+  [
+    "report(1);\n  resetElectionTimer();",
+    `report(1);
+    if (votedFor !== node.nodeId()) return resetElectionTimer();
+    term -= 1;
+    becomeCandidate();`,
+  ],
+];
+/** A leader reports a higher term at once, but its new role only with its next change. */
+const LATE_STEP_DOWN: Edits = [
+  ["      term = body.term;", "term = body.term; report();"],
+  [
+    '  role = "follower";\n  report();',
+    'const led = role === "leader"; role = "follower"; if (!led) report();',
+  ],
+];
+
 /** Other correct Rafts. */
 export const STYLES: [string, Edits[]][] = [
   ["forwarding, long timeouts", [FORWARDING, SLOW]],
@@ -188,6 +216,9 @@ export const QUIRKS: [string, Edits[]][] = [
   ["no reports", [SILENT, NO_OP]],
   ["no election on a single node", [NEVER_ALONE]],
   ["timers that higher terms restart", [PATIENT]],
+  ["a candidate that asks itself for its vote", [ASKS_ITSELF]],
+  ["a candidacy that is resumed after a restart", [RESUMES_CANDIDACY]],
+  ["a late report of stepping down", [LATE_STEP_DOWN]],
 ];
 
 const NO_DISK: Edits = [["  recover();", ""]];
@@ -349,6 +380,9 @@ export const GUIDE_BUGS: Bug[] = [
 ];
 
 export const OTHER_BUGS: Bug[] = [
+  bug("committing after one reply", 3, "count-copies", [
+    ["Math.floor(highestFirst.length / 2)", "1"],
+  ]),
   bug("vote not synced", 5, "store-vote", [
     ["send(candidate, { type", "node.send(candidate, { term, type"],
   ]),

@@ -4,7 +4,7 @@ use crate::objects::object;
 use crate::protocols::run;
 use happens_before::language::set_program;
 use happens_before_maelstrom::Shrinker;
-use happens_before_maelstrom::lab::{STAGES, Stage, Verdict, judge, judge_varied};
+use happens_before_maelstrom::lab::{Coverage, STAGES, Stage, Verdict, judge, judge_varied_run};
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 
 /// A run that does not pass.
@@ -14,6 +14,8 @@ struct Failure {
     seed: String,
     scenario: String,
     reason: String,
+    /// Whether it violates a check. Otherwise the lab could not tell.
+    is_violation: bool,
 }
 
 /// A stage and a program.
@@ -21,6 +23,8 @@ struct Failure {
 pub struct LabTest {
     stage: &'static Stage,
     program: String,
+    /// What the runs that have passed here have not judged.
+    coverage: Coverage,
     shrinker: Option<Shrinker>,
 }
 
@@ -36,7 +40,7 @@ impl LabTest {
             let names: Vec<&str> = STAGES.iter().map(|it| it.name).collect();
             JsError::new(&format!("The lab has no stage {stage}. It has {}.", names.join(", ")))
         })?;
-        Ok(LabTest { stage, program, shrinker: None })
+        Ok(LabTest { stage, program, coverage: Coverage::default(), shrinker: None })
     }
 
     /// The numbers of the runs that the stage is judged on, in order.
@@ -49,22 +53,44 @@ impl LabTest {
     ///
     /// # Errors
     /// The number is not a run's, or the program does not fit into a scenario.
-    pub fn play(&self, seed: String) -> Result<JsValue, JsValue> {
+    pub fn play(&mut self, seed: String) -> Result<JsValue, JsValue> {
         let (text, scope) = self.stage.run(seed.parse().map_err(JsError::new)?);
         let scenario = set_program(&text, &self.program);
         let mut run = run(&scenario)?;
         run.keep_no_checkpoints();
         let (verdict, scenario) = match scope {
-            Some(scope) => judge_varied(run, scope),
+            Some(scope) => judge_varied_run(&mut run, scope),
             None => (judge(&mut run), scenario),
         };
+        let is_violation = matches!(verdict, Verdict::Failed(_));
         let reason = match verdict {
-            Verdict::Passed => return Ok(JsValue::UNDEFINED),
+            Verdict::Passed => {
+                self.coverage.merge(&Coverage::of(self.stage, run.world()));
+                return Ok(JsValue::UNDEFINED);
+            }
             Verdict::Failed(violation) => violation.statement,
             Verdict::Unknown(why) => why,
             other => format!("{other:?}"),
         };
-        Ok(object(&Failure { seed, scenario, reason }))
+        Ok(object(&Failure { seed, scenario, reason, is_violation }))
+    }
+
+    /// What the runs that have passed here have not judged, for [`caveats`](Self::caveats).
+    #[must_use]
+    pub fn coverage(&self) -> String {
+        serde_json::to_string(&self.coverage).unwrap_or_default()
+    }
+
+    /// The sentences that a pass must add, given the coverage of every test that has played some runs.
+    ///
+    /// # Errors
+    /// A text is no coverage.
+    pub fn caveats(&self, coverages: Vec<String>) -> Result<Vec<String>, JsError> {
+        let mut all = Coverage::default();
+        for text in coverages {
+            all.merge(&serde_json::from_str(&text)?);
+        }
+        Ok(all.caveats())
     }
 
     /// Starts to shrink the scenario of a failure. Returns false if it violates no check.

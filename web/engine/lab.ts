@@ -7,12 +7,18 @@ export interface LabFailure {
   readonly scenario: string;
   /** The violation with its hint, or why there is no verdict. */
   readonly reason: string;
+  /** Whether it violates a check. Otherwise the lab could not tell. */
+  readonly is_violation: boolean;
 }
 
 export interface LabTest {
   /** The numbers of the runs that the stage is judged on, in order. */
   seeds(): string[];
   play(seed: string): LabFailure | undefined;
+  /** What the runs that have passed here have not judged, for `caveats`. */
+  coverage(): string;
+  /** The sentences that a pass must add, given the coverage of every test that has played some runs. */
+  caveats(coverages: string[]): string[];
   /** Returns false if the scenario violates no check. */
   begin_shrinking(scenario: string): boolean;
   /** Tries one smaller scenario. After the last, it returns the smallest that fails. */

@@ -34,6 +34,7 @@ use crate::status::Status;
 use driver::Driver;
 use flags::Flags;
 use happens_before_maelstrom::Live;
+use happens_before_maelstrom::lab::Coverage;
 use plan::{Plan, Program, Test};
 use report::Report;
 use simulation::Swept;
@@ -71,7 +72,7 @@ fn test_all(flags: &Flags) -> Result<Status, String> {
     for warning in flags.warnings(plan.program.is_some()) {
         eprintln!("warning: {}", plain(&warning));
     }
-    let (count, mut places) = (plan.count(), 0..plan.count());
+    let (count, mut places, mut coverage) = (plan.count(), 0..plan.count(), Coverage::default());
     if let Some(program) = &plan.program {
         match program {
             Program::Module(module) => guests::load_module(&flags.bin, module.arguments.clone())?,
@@ -82,8 +83,8 @@ fn test_all(flags: &Flags) -> Result<Status, String> {
                 }
             }
         }
-        let Swept { place, plain, varied } = simulation::sweep(&plan);
-        places = place..place + 1;
+        let Swept { place, plain, varied, coverage: of_others } = simulation::sweep(&plan);
+        (places, coverage) = (place..place + 1, of_others);
         let seed = plan.test(0).number;
         if let Some(plain) = plain.sentence("test") {
             out_line!("From seed {seed} on, {plain}, besides the one below.");
@@ -92,23 +93,21 @@ fn test_all(flags: &Flags) -> Result<Status, String> {
             out_line!("{varied}.");
         }
     }
-    let mut have_met = true;
     for place in places {
         if place >= count {
             out_line!("\nVaried run {} of {}", place - count + 1, plan.varied_count());
         } else if count > 1 {
             out_line!("{}Test {} of {count}", if place > 0 { "\n" } else { "" }, place + 1);
         }
-        let Report { status, nodes_never_met, .. } =
-            test(flags, &simulation::write_out(plan.test(place)))?;
-        have_met &= !nodes_never_met;
-        if status != Status::Holds {
-            return Ok(status);
+        let report = test(flags, &simulation::write_out(plan.test(place)))?;
+        if report.status != Status::Holds {
+            return Ok(report.status);
         }
+        coverage.merge(&report.coverage);
     }
     if let Some(achievement) = plan.achievement() {
-        let caveat = if have_met { "" } else { " But your nodes never exchanged a message." };
-        out_line!("\n{achievement}{caveat}");
+        out_line!("\n{achievement}");
+        coverage.caveats().iter().for_each(|caveat| out_line!("{caveat}"));
     }
     Ok(Status::Holds)
 }

@@ -9,6 +9,7 @@ use happens_before::check::Judgement;
 use happens_before::diagram::duration_text;
 use happens_before::run::{VerdictStatus, seconds};
 use happens_before::world::jobs::Configuration;
+use happens_before_maelstrom::lab::Coverage;
 use happens_before_maelstrom::{
     self as maelstrom, Live, Options, Quantiles, Summary, common_errors, summary,
 };
@@ -39,7 +40,9 @@ pub struct Report {
     /// In the order of the declaration.
     pub verdicts: Vec<Verdict>,
     pub summary: Summary,
-    pub nodes_never_met: bool,
+    /// What a run of the Raft lab has not judged.
+    pub coverage: Coverage,
+    nodes_never_met: bool,
     figures: Vec<(&'static str, String)>,
     warnings: Vec<String>,
 }
@@ -99,14 +102,17 @@ impl Report {
         let checks = 0..ended.live.world().members.declaration().checks.len() as u8 - 1;
         let verdicts: Vec<Verdict> = checks.map(|check| Verdict::of(&ended.live, check)).collect();
         let status = verdicts.iter().map(Verdict::exit_status).max().unwrap_or(Status::Unknown);
-        let summary = summary(ended.live.world()).unwrap_or_default();
+        let world = ended.live.world();
+        let nodes_never_met = maelstrom::nodes_never_met(world);
+        let status = if nodes_never_met { status.max(Status::Unknown) } else { status };
+        let summary = summary(world).unwrap_or_default();
         let (mut figures, warnings) = (figures(&summary, ended), warnings(ended, test));
         // A correct program loses unsynced records too, so they matter only after a violation.
         if status == Status::Violated {
             figures.extend(losses(ended).into_iter().map(|it| ("Unsynced data", it)));
         }
-        let nodes_never_met = maelstrom::nodes_never_met(ended.live.world());
-        Report { status, verdicts, summary, nodes_never_met, figures, warnings }
+        let coverage = test.stage.map(|stage| Coverage::of(stage, world)).unwrap_or_default();
+        Report { status, verdicts, summary, coverage, nodes_never_met, figures, warnings }
     }
 
     /// The report for the page, and for scripts.
@@ -150,12 +156,12 @@ impl Report {
         lines.iter().map(|line| plain(line) + "\n").collect()
     }
 
-    /// The last line is Maelstrom's, because scripts look for it. A test whose nodes never
-    /// exchanged a message does not get the line for success.
+    /// The last line is Maelstrom's, because scripts look for it.
     pub fn conclusion(&self) -> String {
         let verdict = match self.status {
-            Status::Holds if self.nodes_never_met => {
-                "No check was violated, but THE NODES NEVER EXCHANGED A MESSAGE. See the warning above."
+            Status::Unknown if self.nodes_never_met => {
+                "The result is unknown, because THE NODES NEVER EXCHANGED A MESSAGE. See the warning above.\n\
+                 Errors occurred during analysis, but no anomalies found. ಠ~ಠ"
             }
             Status::Holds => "The test passed.\nEverything looks good! ヽ(‘ー`)ノ",
             Status::Violated => "The test FAILED.\nAnalysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻",

@@ -12,7 +12,8 @@ use crate::status::Status;
 use happens_before::check::Violation;
 use happens_before::language::{Span, parse, span_us};
 use happens_before::run::PLAY_US;
-use happens_before_maelstrom::{Live, Options, VOCABULARIES};
+use happens_before_maelstrom::lab::Coverage;
+use happens_before_maelstrom::{Live, Options, VOCABULARIES, lacks_final_reads};
 use happens_before_test::parallel;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
@@ -83,13 +84,27 @@ pub fn run(live: Live, flags: &Flags, test: &Test, store: &Store) -> Result<Ende
 }
 
 /// What a sweep has found.
+#[derive(Default)]
 pub struct Swept {
     /// The index of the test to report, which has yet to be judged by [`run`]: the first that
-    /// fails, or else the first that is unknown, or else the last plain one.
+    /// fails, or else the first that is in doubt, or else the last plain one.
     pub place: u64,
     /// The other plain tests and varied runs. Those after a failure are not counted.
     pub plain: Counts,
     pub varied: Counts,
+    /// What those runs have not judged, if they are a stage's.
+    pub coverage: Coverage,
+}
+
+/// What one test of a sweep means for the whole.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Outcome {
+    Passes,
+    /// It has no verdict, and nothing called for one.
+    Excused,
+    /// It has no verdict, and so the sweep does not pass.
+    Doubtful,
+    Fails,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -114,17 +129,20 @@ pub fn sweep(plan: &Plan) -> Swept {
     let (plain, cores) = (plan.count(), parallel::cores());
     let count = plain + plan.varied_count();
     if count == 1 {
-        return Swept { place: 0, plain: Counts::default(), varied: Counts::default() };
+        return Swept::default();
     }
     note(&format!("Running {count} tests on {}.", counted(cores as u64, "core")));
     let progress = Mutex::new((0, Instant::now()));
-    let judge = |place: u64, unknown: &mut Vec<u64>| {
+    let judge = |place: u64, (unknown, coverage): &mut (Vec<(u64, Outcome)>, Coverage)| {
         let test = plan.test(place);
-        let ended = play_test(&test);
-        match ended.map(|it| status_of(&it, &test)) {
-            Some(Status::Holds) => {}
-            Some(Status::Unknown) => unknown.push(place),
-            _ => return Some(()),
+        let Some(ended) = play_test(&test) else { return Some(()) };
+        let report = Report::of(&ended, &test);
+        match outcome_of(&report, &ended, &test) {
+            // If all pass, this one is played again and reported.
+            Outcome::Passes if place == plain - 1 => {}
+            Outcome::Passes => coverage.merge(&report.coverage),
+            Outcome::Fails => return Some(()),
+            outcome => unknown.push((place, outcome)),
         }
         let (done, shown_at) = &mut *progress.lock().ok()?;
         *done += 1;
@@ -134,35 +152,39 @@ pub fn sweep(plan: &Plan) -> Swept {
         }
         None
     };
-    let (unknown, failed) = parallel::find_first(0..count, cores, judge);
-    let (unknown, failed) = (unknown.concat(), failed.map(|(place, ())| place));
-    // Only a stage needs a verdict on its varied runs too.
-    let is_needed = |place: &u64| *place < plain || plan.test(*place).stage.is_some();
-    let place = failed.or(unknown.iter().copied().filter(is_needed).min()).unwrap_or(plain - 1);
+    let (parts, failed) = parallel::find_first(0..count, cores, judge);
+    let (mut unknown, mut coverage) = (Vec::new(), Coverage::default());
+    for part in parts {
+        unknown.extend(part.0);
+        coverage.merge(&part.1);
+    }
+    let failed = failed.map(|(place, ())| place);
+    let doubtful = unknown.iter().filter(|it| it.1 == Outcome::Doubtful).map(|it| it.0);
+    let place = failed.or(doubtful.min()).unwrap_or(plain - 1);
     let counts = |from: u64, to: u64| {
         let places = from..to.min(failed.unwrap_or(count)).max(from);
         let unknown =
-            unknown.iter().filter(|it| places.contains(it) && **it != place).count() as u64;
+            unknown.iter().filter(|it| places.contains(&it.0) && it.0 != place).count() as u64;
         let others = places.end - places.start - u64::from(places.contains(&place));
         Counts { passed: others - unknown, unknown }
     };
-    Swept { place, plain: counts(0, plain), varied: counts(plain, count) }
+    Swept { place, plain: counts(0, plain), varied: counts(plain, count), coverage }
 }
 
 /// The faults of a varied run may leave a correct program too little time to answer, or to be quick.
-/// So outside the lab, which allows for that, it fails only for a wrong result or a node's mistake.
-fn status_of(ended: &Ended, test: &Test) -> Status {
-    let report = Report::of(ended, test);
+/// So outside the lab, which allows for that, it must only avoid a wrong result or a node's mistake, and
+/// answer the final reads.
+fn outcome_of(report: &Report, ended: &Ended, test: &Test) -> Outcome {
+    let world = ended.live.world();
     let is_safety = |it: &Violation| usize::from(it.check) < SAFETY_CHECKS;
+    let is_lenient = test.scope.is_some() && test.stage.is_none();
     match report.status {
-        Status::Violated if test.scope.is_some() && test.stage.is_none() => {
-            if ended.live.world().violations().iter().any(is_safety) {
-                Status::Violated
-            } else {
-                Status::Unknown
-            }
+        Status::Holds => Outcome::Passes,
+        Status::Violated if !is_lenient || world.violations().iter().any(is_safety) => {
+            Outcome::Fails
         }
-        status => status,
+        _ if !is_lenient || lacks_final_reads(world) => Outcome::Doubtful,
+        _ => Outcome::Excused,
     }
 }
 

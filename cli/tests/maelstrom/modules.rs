@@ -156,7 +156,7 @@ fn a_program_may_give_up_when_its_disk_gives_an_error() {
 }
 
 #[test]
-fn nodes_that_never_exchange_a_message_get_a_warning() {
+fn nodes_that_never_exchange_a_message_do_not_pass() {
     let place = Place::with_module();
     let flags = "-w lin-kv --node-count 3 --time-limit 5 --rate 30 lin-kv over-tcp";
     let parts = [
@@ -164,7 +164,7 @@ fn nodes_that_never_exchange_a_message_get_a_warning() {
         "seems to have tried to use the network",
         "has no sockets",
     ];
-    assert!(!place.simulate(flags, 0, &parts).contains("looks good"));
+    assert!(!place.simulate(flags, 2, &parts).contains("looks good"));
     let scenario = format!("{}/scenario.hb", place.results("lin-kv"));
     for command in ["run", "test"] {
         place.expect(
@@ -200,6 +200,40 @@ fn javascript_without_an_interpreter_takes_a_stage_in_virtual_time() {
     assert_eq!(text.matches("At line ").count(), text.matches("At line 3,").count(), "{text}");
     place.write("node.js", "\n");
     place.expect(&stage("raft-1"), 3, &["cannot run node.js: it is empty"]);
+}
+
+#[test]
+fn a_program_that_stops_after_a_restart_does_not_pass() {
+    let place = Place::new();
+    place.write(
+        "node.js",
+        "const node = require('./node'), messages = [];
+        let isDeaf = false;
+        node.on('init', () => {
+          isDeaf = node.disk.read().length > 0 && node.nodeId() === 'n0';
+          node.disk.append({});
+        });
+        const on = (type, reply) =>
+          node.on(type, (it) => isDeaf || node.reply(it, { type: `${type}_ok`, ...reply(it.body) }));
+        node.on('topology', (it) => node.reply(it, { type: 'topology_ok' }));
+        on('echo', ({ echo }) => ({ echo }));
+        on('broadcast', () => { throw new node.RPCError(11); });
+        on('read', () => ({ messages }));
+        node.main();",
+    );
+    let program: String = place.read("node.js").lines().map(|it| format!("| {it}\n")).collect();
+    for (workload, words) in [
+        ("echo", "no request succeeded at n0 from"),
+        ("broadcast", "no final read succeeded at n0"),
+    ] {
+        let lines = "nodes 2\nset time-limit 25s\nat 2s kill n0\nat 3s restart n0\nend 50s";
+        place.write(
+            "deaf.hb",
+            format!("protocol maelstrom\nset workload {workload}\n{lines}\n{program}"),
+        );
+        let text = place.call("run deaf.hb").1;
+        assert!(text.lines().any(|it| it.contains("unknown") && it.contains(words)), "{text}");
+    }
 }
 
 #[test]

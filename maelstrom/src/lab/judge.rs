@@ -1,5 +1,6 @@
 //! Connects the director and the checks to a run. The first violation ends the test.
 
+use super::acknowledgements::Acknowledgements;
 use super::declare::check;
 use super::diagnosis::{Evidence, StaleAnswers};
 use super::director::{Cue, Director};
@@ -8,6 +9,7 @@ use super::progress::{Rates, Stall};
 use super::quorums::Quorums;
 use super::report::Reports;
 use super::safety::{Checked, Safety};
+use super::step_downs::StepDowns;
 use super::trail::Trail;
 use crate::declare::{Backend, Config};
 use crate::judge::Invariants;
@@ -25,6 +27,8 @@ pub struct Judge {
     pub safety: Safety,
     pub trail: Trail,
     quorums: Quorums,
+    step_downs: StepDowns,
+    acknowledgements: Acknowledgements,
     stale: StaleAnswers,
     has_restarts: bool,
     director: Director,
@@ -47,6 +51,8 @@ impl Checker<Member> for Judge {
             safety: Safety::default(),
             trail: Trail::default(),
             quorums: Quorums::default(),
+            step_downs: StepDowns::default(),
+            acknowledgements: Acknowledgements::default(),
             stale: StaleAnswers::default(),
             has_restarts: false,
             director: Director::new(),
@@ -93,9 +99,10 @@ impl Checker<Member> for Judge {
             return;
         }
         for effect in effects {
-            if let Effect::Send { to, message, .. } = effect
-                && id.0.max(to.0) < kernel.servers
-            {
+            let Effect::Send { to, message, .. } = effect else { continue };
+            if id.0 < kernel.servers && config.is_client(*to) {
+                self.acknowledgements.note_message(id, *to, kernel.now_us);
+            } else if id.0.max(to.0) < kernel.servers {
                 self.director.observer.note_send((id, *to), message, kernel);
                 let flood = self.rates.count([id, *to], kernel.now_us, &config);
                 found.extend(flood.map(|it| self.conclude(it, &config)));
@@ -104,8 +111,12 @@ impl Checker<Member> for Judge {
         for line in self.base.history.iter_from(self.lines_seen) {
             self.director.note_line(line, kernel);
             self.stale.note_line(line, &self.safety);
+            self.acknowledgements.note_line(line, &self.base.history, &config);
         }
         self.lines_seen = self.base.history.len();
+        if found.is_empty() {
+            found.extend(self.proven_doubt(&config));
+        }
         if !found.is_empty() {
             self.has_failed = true;
             if config.nodes == 1 && !config.needs_lone_leader && self.director.served == 0 {
@@ -173,6 +184,7 @@ impl Judge {
                 self.has_restarts |= kernel.node(id).incarnation > 1;
                 let reports = &mut *node.reports;
                 if !self.has_failed {
+                    self.step_downs.correct(id, reports, &self.safety, &config);
                     let checked = self.check_reports(id, reports, kernel, &config);
                     self.violation = checked.err().map(|it| self.conclude(it, &config));
                 }
@@ -214,7 +226,10 @@ impl Judge {
     ) -> Checked {
         let now_us = kernel.now_us;
         self.trail.note_messages(id, reports, kernel);
-        reports.heard.iter().for_each(|it| self.quorums.note_receipt(id, it, &self.safety));
+        for heard @ (from, message) in &reports.heard {
+            self.quorums.note_receipt(id, heard, &self.safety);
+            self.acknowledgements.note_message(*from, id, message.sent_us);
+        }
         reports.sent.iter().for_each(|it| self.quorums.note_send(id, it));
         let before = self.safety.state(id).filter(|_| !reports.changes.is_empty()).cloned();
         let (mut damage, mut breach) = (Ok(()), Ok(()));
@@ -251,7 +266,7 @@ impl Judge {
         {
             self.violation = match cue {
                 Cue::Check => self.invalid_result(config),
-                Cue::Finish => self.finish(),
+                Cue::Finish => self.finish().or_else(|| self.hasty_write(config)),
                 // An invalid result says more, and may be the reason.
                 Cue::Stalled(Stall::Violated(stall), winners) => {
                     let invalid = (stall.finding.check == check::PROGRESS)
@@ -265,6 +280,22 @@ impl Judge {
                 }
             };
         }
+    }
+
+    /// A write without a majority waits for the end of the test, because a lost write would say more.
+    /// Real processes that have never exchanged a message may use sockets of their own.
+    fn hasty_write(&self, config: &Config) -> Option<Finding> {
+        let is_visible = !config.is_real() || self.base.clues.have_nodes_met;
+        let breach = self.acknowledgements.breach.clone().filter(|_| is_visible)?;
+        Some(self.conclude(breach, config))
+    }
+
+    /// A doubt about a commit, once such a write has shown that no missing report explains it.
+    fn proven_doubt(&self, config: &Config) -> Option<Finding> {
+        let proof = &self.acknowledgements.breach.as_ref()?.finding.statement;
+        let doubt = self.quorums.doubt(check::COPIES, config)?;
+        (doubt.finding.check == check::COPIES)
+            .then(|| self.conclude(doubt.clone().and(proof), config))
     }
 
     fn invalid_result(&mut self, config: &Config) -> Option<Finding> {

@@ -4,6 +4,8 @@
 //! Its nodes and clients are those of the protocol `maelstrom`. A director replaces the random
 //! workload: it plays scripts of faults and requests, and knows nothing about the nodes' own messages.
 
+mod acknowledgements;
+mod coverage;
 mod declare;
 mod diagnosis;
 mod director;
@@ -21,11 +23,13 @@ mod roles;
 mod safety;
 mod script;
 mod stages;
+mod step_downs;
 mod successions;
 mod trail;
 mod varied;
 mod workload;
 
+pub use coverage::Coverage;
 pub use declare::DECLARATION;
 pub use report::REPORT_MARKER;
 pub use stages::{STAGES, Stage};
@@ -48,7 +52,7 @@ pub enum Verdict {
     Passed,
     /// The first violation. Its statement may end with a hint, which is also in its evidence.
     Failed(Violation),
-    /// Why the test has no result.
+    /// Why the test has no result. It may have seen a breach that a missing report could explain.
     Unknown(String),
 }
 
@@ -73,8 +77,13 @@ pub fn judge(run: &mut Run) -> Verdict {
 /// The same for a run whose faults are chosen within this scope. It also returns the scenario that
 /// has them as lines.
 pub fn judge_varied(mut run: Run, scope: Scope) -> (Verdict, String) {
+    judge_varied_run(&mut run, scope)
+}
+
+/// Like [`judge_varied`], for a caller that looks at the run's world afterwards.
+pub fn judge_varied_run(run: &mut Run, scope: Scope) -> (Verdict, String) {
     let mut variation = Variation::new(scope, run.world_mut());
-    let verdict = play(&mut run, |world| variation.react(world, crate::shape_of));
+    let verdict = play(run, |world| variation.react(world, crate::shape_of));
     let (text, parsed) = (run.text().to_string(), run.parsed().clone());
     (verdict, variation.scenario(&text, &parsed, run.world_mut()))
 }
@@ -96,7 +105,7 @@ fn play(run: &mut Run, mut react: impl FnMut(&mut World)) -> Verdict {
 
 fn why_unknown(world: &World) -> Option<String> {
     processes(world)?;
-    (0..=PROGRESS).find_map(|check| match world.last_judgement(check) {
+    (0..=declare::check::PROMISES).find_map(|check| match world.last_judgement(check) {
         Judgement::Unknown(why) => Some(why),
         _ => None,
     })

@@ -3,23 +3,20 @@
 //!
 //! The lab cannot read messages. It takes a node to have confirmed whatever it had reported when it
 //! sent a message that has arrived. That is sound only if a program reports each change before it sends
-//! what follows from it. So a rule is judged only after the program has been seen to obey it, and not
-//! once a report has come late. The exception is a candidate that wins before a majority has
-//! answered it, which no voter's missing report can explain.
+//! what follows from it. A breach that a missing report could explain is a doubt, and the run does not
+//! pass. If the reports are seen to come late, these rules are not judged by them at all.
 
 use super::declare::check;
 use super::hints::{Diagnosis, Rule, list};
 use super::promises::{forgotten_entries, lost_term, removed_entry};
 use super::report::{Change, Reports, Role, State};
-use super::safety::{COUNTED_WRONGLY, Checked, Safety, is_majority, violation};
+use super::safety::{COUNTED_WRONGLY, Checked, Safety, is_majority, peers, violation};
 use crate::declare::Config;
 use crate::message::Message;
 use happens_before::check::Judgement;
 use happens_before::process::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many commits must have had a visible majority before one without it is a violation.
-const TRUSTED_COMMITS: u64 = 5;
 /// The lab cannot tell a missing vote or copy from a missing report of it.
 const CAVEAT: &str = "That is a bug, unless a node answered before it reported its new state.";
 
@@ -30,7 +27,9 @@ struct Arrival {
     /// Whether it began the term itself, and so has voted for itself.
     is_candidate: bool,
     is_by_timer: bool,
-    /// The peers that it has written to since, as a candidate.
+    /// Whether it was the leader of an earlier term until then.
+    was_leader: bool,
+    /// The nodes that it has written to since, as a candidate.
     asked: BTreeSet<NodeId>,
     /// The term and the index of its last entry.
     last: (u64, usize),
@@ -44,14 +43,6 @@ enum Abstention {
     Ahead,
 }
 
-/// How often a rule has been obeyed, and whether that has been enough to judge it.
-#[derive(Clone, Default)]
-struct Record {
-    obeyed: u64,
-    /// A breach that came too early to tell from an incomplete report.
-    doubt: Option<Diagnosis>,
-}
-
 #[derive(Clone, Default)]
 pub struct Quorums {
     arrivals: BTreeMap<(NodeId, u64), Arrival>,
@@ -61,11 +52,11 @@ pub struct Quorums {
     told: BTreeMap<NodeId, (NodeId, u64)>,
     /// The first node whose report has come late.
     laggard: Option<NodeId>,
-    /// Whether a follower has reported a new term. An election does not prove that followers do:
-    /// after a split vote, each voter also has a new role to report.
-    reports_terms: bool,
-    votes: Record,
-    copies: Record,
+    /// The first breach that a missing report could explain.
+    doubt: Option<Diagnosis>,
+    /// How many elections and commits have had their majority.
+    elections: u64,
+    commits: u64,
     /// How many restarts and removals of entries have been judged.
     losses: u64,
 }
@@ -76,7 +67,6 @@ fn names(nodes: impl Iterator<Item = NodeId>, config: &Config) -> String {
 
 impl Quorums {
     pub fn judgement(&self, check: u8, config: &Config) -> Judgement {
-        let record = if check == check::VOTES { &self.votes } else { &self.copies };
         if config.is_real() {
             return Judgement::not_judged(
                 "the reports and the messages of a real process arrive separately",
@@ -86,34 +76,16 @@ impl Quorums {
                 "{name}'s reports may be late; change and report a term, role or entry as soon as the \
                  message that causes it arrives, and not in a timer"
             ));
-        } else if let Some(doubt) = &record.doubt
-            && matches!(check, check::VOTES | check::COPIES)
-        {
-            let statement = &doubt.finding.statement;
-            return Judgement::not_judged(&format!("by the reports, {statement} {CAVEAT}"));
-        } else if self.copies.doubt.is_some() {
-            return Judgement::not_judged(
-                "the reports show a commit without a majority, and may be incomplete; a follower \
-                 must report new entries before it answers",
-            );
         }
-        match check {
-            check::VOTES if self.votes.obeyed > 1 && !self.trusts(check, config) => {
-                Judgement::not_judged(
-                    "no follower has reported a new term; a follower must report one even if its role \
-                     stays the same",
-                )
+        match (check, &self.doubt) {
+            (_, Some(doubt)) if doubt.finding.check == check => {
+                let advice = "Report each change before any message that follows from it.";
+                let words = doubt.clone().and(CAVEAT).and(advice).with_hint(true).statement.clone();
+                Judgement::Unknown(format!("by the reports, {}", words.trim_end_matches('.')))
             }
-            check::VOTES => Judgement::of(
-                self.votes.obeyed.saturating_sub(1),
-                "change of leader",
-                "changes of leader",
-            ),
-            check::COPIES => Judgement::of(
-                self.copies.obeyed.saturating_sub(TRUSTED_COMMITS),
-                "commit",
-                "commits",
-            ),
+            (_, Some(_)) => Judgement::not_judged("the reports may be incomplete"),
+            (check::VOTES, _) => Judgement::of(self.elections, "election", "elections"),
+            (check::COPIES, _) => Judgement::of(self.commits, "commit", "commits"),
             _ => Judgement::of(
                 self.losses,
                 "restart or removal of entries",
@@ -122,24 +94,20 @@ impl Quorums {
         }
     }
 
-    fn trusts(&self, check: u8, config: &Config) -> bool {
-        let has_obeyed = if check == check::VOTES {
-            let shows_voters = self.reports_terms || config.nodes == 1;
-            shows_voters && self.votes.doubt.is_none() && self.votes.obeyed > 0
-        } else {
-            self.copies.obeyed >= TRUSTED_COMMITS
-        };
-        has_obeyed && !config.is_real() && self.laggard.is_none() && self.copies.doubt.is_none()
+    fn has_timely_reports(&self, config: &Config) -> bool {
+        !config.is_real() && self.laggard.is_none()
     }
 
-    /// A breach that was not reported, but that could explain a violation of this check.
+    /// Whether nothing so far suggests that a report is late or missing.
+    fn has_complete_reports(&self, config: &Config) -> bool {
+        self.has_timely_reports(config) && self.doubt.is_none()
+    }
+
+    /// A breach that is no violation by itself, but that could explain a violation of this check.
     pub fn doubt(&self, check: u8, config: &Config) -> Option<&Diagnosis> {
-        let of_copies = self.copies.doubt.as_ref().filter(|_| check != check::ELECTION_SAFETY);
-        self.votes
-            .doubt
-            .as_ref()
-            .or(of_copies)
-            .filter(|_| !config.is_real() && self.laggard.is_none())
+        let fits =
+            |it: &&Diagnosis| it.finding.check == check::VOTES || check != check::ELECTION_SAFETY;
+        self.doubt.as_ref().filter(fits).filter(|_| self.has_timely_reports(config))
     }
 
     pub fn note_receipt(
@@ -189,41 +157,43 @@ impl Quorums {
         let has_followed = state.role == Role::Follower
             && (state.term > before.term || change.kept < state.log.len());
         let has_waited = self.arrivals.get(&(node, state.term)).is_none_or(|it| it.at_us < now_us);
-        let is_first_win = is_elected && has_waited && self.votes.obeyed == 0 && config.nodes > 1;
+        let is_first_win = is_elected && has_waited && self.elections == 0 && config.nodes > 1;
         if change.is_by_timer && !change.is_first && (has_followed || is_first_win) {
             self.laggard.get_or_insert(node);
         }
-        let stays_follower = !change.is_first && [before.role, state.role] == [Role::Follower; 2];
-        self.reports_terms |= stays_follower && state.term > before.term;
-        self.note_term(node, change, now_us);
+        self.note_term(node, change, before.role == Role::Leader, now_us);
         if is_elected {
-            let checked = self.election(node, before, state, config);
-            if checked.is_err()
-                && before.role == Role::Candidate
-                && self.has_heard_too_few(node, state.term, config)
-            {
-                return checked;
+            match self.election(node, before, state, config) {
+                Ok(()) => self.elections += 1,
+                Err(breach) if self.has_heard_too_few(node, state.term, config) => {
+                    return Err(breach);
+                }
+                Err(breach) => {
+                    let is_explicable = self.may_have_won(node, before, state, config);
+                    self.raise(breach, is_explicable, config)?;
+                }
             }
-            self.count(check::VOTES, checked, config)?;
         }
         if state.committed() as u64 > safety.committed() {
             let checked = match leads && !is_elected {
                 true => self.leader_commit(node, state, safety, config),
                 false => follower_commit(node, state, safety, config),
             };
-            self.count(check::COPIES, checked, config)?;
+            match checked {
+                Ok(()) => self.commits += 1,
+                // Followers may not report their entries at all.
+                Err(breach) => self.raise(breach, self.commits == 0, config)?,
+            }
         }
         Ok(())
     }
 
-    fn count(&mut self, check: u8, checked: Checked, config: &Config) -> Checked {
-        let is_trusted = self.trusts(check, config);
-        let record = if check == check::VOTES { &mut self.votes } else { &mut self.copies };
-        match checked {
-            Ok(()) => record.obeyed += 1,
-            Err(breach) if is_trusted => return Err(breach.and(CAVEAT)),
-            Err(breach) => _ = record.doubt.get_or_insert(breach),
+    /// Makes a breach a violation, or else a doubt if missing reports can explain it.
+    fn raise(&mut self, breach: Diagnosis, is_explicable: bool, config: &Config) -> Checked {
+        if !is_explicable && self.has_complete_reports(config) {
+            return Err(breach.and(CAVEAT));
         }
+        self.doubt.get_or_insert(breach);
         Ok(())
     }
 
@@ -231,6 +201,7 @@ impl Quorums {
         &mut self,
         node: NodeId,
         Change { state, is_first, is_by_timer, .. }: &Change,
+        was_leader: bool,
         at_us: u64,
     ) {
         let last = state.last_before(u64::MAX);
@@ -246,6 +217,7 @@ impl Quorums {
             at_us,
             is_candidate,
             is_by_timer: *is_by_timer,
+            was_leader,
             asked: BTreeSet::new(),
             last,
         };
@@ -258,16 +230,40 @@ impl Quorums {
         self.heard_us.get(&(node, peer)).is_some_and(|sent_us| *sent_us >= since_us)
     }
 
-    /// Whether this node and all peers that can have answered it in this term are fewer than a majority.
-    fn has_heard_too_few(&self, node: NodeId, term: u64, config: &Config) -> bool {
-        let peers = || (0..config.nodes).map(NodeId).filter(|peer| *peer != node);
+    /// A time before which no message to this node was a vote of this term.
+    fn campaign_us(&self, node: NodeId, term: u64, config: &Config) -> u64 {
         // If it asked everyone after it reported the term, earlier messages, such as pre-votes, are
         // not votes. Otherwise it may have asked before that report.
         let arrival = self.arrivals.get(&(node, term));
-        let campaign = arrival.filter(|it| peers().all(|peer| it.asked.contains(&peer)));
-        let since_us = campaign.filter(|_| self.laggard.is_none()).map_or(0, |it| it.at_us);
-        let heard = peers().filter(|it| self.has_heard(node, *it, since_us));
+        let campaign =
+            arrival.filter(|it| peers(node, config).all(|peer| it.asked.contains(&peer)));
+        campaign.filter(|_| self.laggard.is_none()).map_or(0, |it| it.at_us)
+    }
+
+    /// Whether this node and all peers that can have answered it in this term are fewer than a majority.
+    fn has_heard_too_few(&self, node: NodeId, term: u64, config: &Config) -> bool {
+        let since_us = self.campaign_us(node, term, config);
+        let heard = peers(node, config).filter(|it| self.has_heard(node, *it, since_us));
         !config.is_real() && !is_majority(1 + heard.count(), config)
+    }
+
+    /// Whether it has a majority together with the nodes that have answered it without reporting its term.
+    fn may_have_won(&self, node: NodeId, before: &State, state: &State, config: &Config) -> bool {
+        let since_us = self.campaign_us(node, state.term, config);
+        let may_have_voted = |voter: &NodeId| match self.abstention(*voter, node, state) {
+            Some(Abstention::Silent) => {
+                self.has_heard(*voter, node, since_us) && self.has_heard(node, *voter, since_us)
+            }
+            abstention => abstention.is_none(),
+        };
+        !self.has_kept_office(node, before, state)
+            && is_majority(1 + peers(node, config).filter(may_have_voted).count(), config)
+    }
+
+    /// Whether this leader has gone on leading in a higher term, without standing for election.
+    fn has_kept_office(&self, node: NodeId, before: &State, state: &State) -> bool {
+        before.role != Role::Candidate
+            && self.arrivals.get(&(node, state.term)).is_some_and(|it| it.was_leader)
     }
 
     fn abstention(&self, voter: NodeId, candidate: NodeId, state: &State) -> Option<Abstention> {
@@ -276,7 +272,10 @@ impl Quorums {
             None => Some(Abstention::Silent),
             // It may have passed through the term between two reports.
             Some(((_, term), _)) if *term > state.term => None,
-            Some((_, arrival)) if arrival.is_candidate => Some(Abstention::Rival),
+            // A candidate that asks itself for its vote may give it to another first.
+            Some((_, it)) if it.is_candidate && !it.asked.contains(&voter) => {
+                Some(Abstention::Rival)
+            }
             Some((_, arrival)) => {
                 (arrival.last > state.last_before(state.term)).then_some(Abstention::Ahead)
             }
@@ -284,9 +283,9 @@ impl Quorums {
     }
 
     fn election(&self, node: NodeId, before: &State, state: &State, config: &Config) -> Checked {
-        let peers = (0..config.nodes).map(NodeId).filter(|peer| *peer != node);
-        let abstentions: Vec<_> =
-            peers.filter_map(|it| Some((it, self.abstention(it, node, state)?))).collect();
+        let abstentions: Vec<_> = peers(node, config)
+            .filter_map(|it| Some((it, self.abstention(it, node, state)?)))
+            .collect();
         let (votes, term) = (usize::from(config.nodes) - abstentions.len(), state.term);
         if is_majority(votes, config) {
             return Ok(());
@@ -324,7 +323,7 @@ impl Quorums {
             rules.push(Rule::Terms);
         } else if arrival.is_some_and(|it| !it.is_candidate) {
             statement += " It had not begun that term as a candidate.";
-            rules.retain(|_| before.role != Role::Leader);
+            rules.retain(|_| !self.has_kept_office(node, before, state));
             rules.insert(0, Rule::Terms);
         }
         violation(check::VOTES, &[node], 0, statement, &rules)
@@ -416,14 +415,14 @@ impl Quorums {
             return Ok(());
         };
         let has_restarted = changes.iter().any(|it| it.is_first);
-        if self.trusts(check::VOTES, config) && state.term < before.term {
+        if !self.has_complete_reports(config) {
+            return Ok(());
+        }
+        if state.term < before.term {
             lost_term(node, before, has_restarted, safety, config)?;
         }
         let first_lost =
             (kept + 1..=before.log.len()).find(|it| state.entry(*it) != before.entry(*it));
-        if !self.trusts(check::COPIES, config) {
-            return Ok(());
-        }
         self.losses += u64::from(has_restarted || first_lost.is_some());
         match first_lost {
             None => Ok(()),

@@ -47,6 +47,8 @@ pub struct Safety {
     commits: Chunked<Commit>,
     /// For each term, a node that was in it when it went down, and has restarted.
     restarts: BTreeMap<u64, NodeId>,
+    /// The term in which each node has last started.
+    first_terms: BTreeMap<NodeId, u64>,
     examined: Examined,
 }
 
@@ -57,6 +59,10 @@ pub type Checked = Result<(), Diagnosis>;
 
 pub fn is_majority(count: usize, config: &Config) -> bool {
     2 * count > config.nodes.into()
+}
+
+pub fn peers(node: NodeId, config: &Config) -> impl Iterator<Item = NodeId> + use<> {
+    (0..config.nodes).map(NodeId).filter(move |peer| *peer != node)
 }
 
 /// `index` is that of the entry which the nodes differ about, or 0.
@@ -146,11 +152,14 @@ impl Safety {
         if let Some(earlier) = &earlier {
             self.note_losses(node, earlier, change);
         }
+        if *is_first {
+            self.first_terms.insert(node, state.term);
+        }
         let before = earlier.filter(|_| !is_first).unwrap_or_default();
         let leads = state.role == Role::Leader;
         let is_elected = leads && (before.role, before.term) != (state.role, state.term);
         if is_elected {
-            self.election_safety(node, state.term, config)?;
+            self.election_safety(node, &before, state.term, config)?;
         } else if leads && *kept < before.log.len().max(state.log.len()) {
             self.append_only(node, &before, *kept, config)?;
         }
@@ -185,17 +194,26 @@ impl Safety {
         }
     }
 
-    fn election_safety(&mut self, node: NodeId, term: u64, config: &Config) -> Checked {
+    fn election_safety(
+        &mut self,
+        node: NodeId,
+        before: &State,
+        term: u64,
+        config: &Config,
+    ) -> Checked {
         self.examined.note(check::ELECTION_SAFETY);
         let Some(first) = self.leaders.insert(term, node) else { return Ok(()) };
         let restart = self.restarts.range(term..).next();
+        // It has not forgotten the term, and its voters have given it the same votes again.
+        let has_resumed =
+            before.role == Role::Candidate && self.first_terms.get(&node) == Some(&term);
         let (mut statement, rules) = match (config.name(first), config.name(node)) {
             (first, second) if first != second => (
                 format!("{first} and {second} both became the leader of term {term}."),
                 &[Rule::OneVote, Rule::CountVotes, Rule::Terms][..],
             ),
             // A single node has told nobody of a term that it forgets.
-            (name, _) if restart.is_some() && config.nodes > 1 => {
+            (name, _) if restart.is_some() && config.nodes > 1 && !has_resumed => {
                 (format!("{name} won term {term} a second time."), &[][..])
             }
             _ => return Ok(()),
@@ -243,6 +261,11 @@ impl Safety {
             return Ok(());
         };
         let previous_term = state.entry(index - 1).map_or(0, |it| it.term);
+        // A leader that wins its term again after a crash may replace an entry that only it had, and lost.
+        all.retain(|it| {
+            let is_lost = it.holders.len() == 1 && it.forgotten_by.contains(&node);
+            !(is_lost && it.entry.term == entry.term && it.entry != *entry && !is_from_disk)
+        });
         let Some(known) = all.iter_mut().find(|it| it.entry.term == entry.term) else {
             all.push(Known {
                 entry: entry.clone(),

@@ -1,5 +1,9 @@
 //! The five stages, and the scenario for each of their seeds.
 
+use super::declare::check::{
+    ANSWERS, APPEND_ONLY, COMPLETENESS, COPIES, ELECTION_SAFETY, LOG_MATCHING, PROGRESS, PROMISES,
+    RESULTS, STATE_MACHINE, VOTES,
+};
 use super::faults::Fault::{self, *};
 use crate::nemesis::shuffle;
 use crate::options::Options;
@@ -23,12 +27,28 @@ pub struct Stage {
     pub(super) variations: u32,
     /// The lines that all its scenarios have.
     pub(super) settings: &'static str,
+    /// The checks that are about what it teaches. The others can fail too.
+    pub(super) checks: &'static [u8],
     /// The numbers of nodes, which the seeds take in turn.
     sizes: &'static [u16],
     /// Each fault with the percentage of the seeds that have it, if it fits their number of nodes.
     faults: &'static [(Fault, u64)],
 }
 
+/// In the order in which the stages come to them.
+const CHECKS: &[u8] = &[
+    RESULTS,
+    ANSWERS,
+    PROGRESS,
+    ELECTION_SAFETY,
+    VOTES,
+    APPEND_ONLY,
+    LOG_MATCHING,
+    COMPLETENESS,
+    STATE_MACHINE,
+    COPIES,
+    PROMISES,
+];
 const LEADER_CRASHES: &[(Fault, u64)] = &[(CrashLeader, 70), (LateVotes, 60)];
 const SMALL_SIZES: &[u16] = &[3, 5, 3, 4, 5, 3, 6, 3, 4, 7];
 /// A run takes longer with more nodes, so the large clusters are rare.
@@ -43,6 +63,7 @@ pub const STAGES: &[Stage] = &[
         seeds: 5,
         variations: 0,
         settings: "",
+        checks: CHECKS.split_at(3).0,
         sizes: &[1],
         faults: &[],
     },
@@ -52,6 +73,7 @@ pub const STAGES: &[Stage] = &[
         seeds: 10,
         variations: 0,
         settings: "order fifo\nset replication off\n",
+        checks: CHECKS.split_at(5).0,
         sizes: SMALL_SIZES,
         faults: LEADER_CRASHES,
     },
@@ -61,6 +83,7 @@ pub const STAGES: &[Stage] = &[
         seeds: 10,
         variations: 1,
         settings: "order fifo\n",
+        checks: CHECKS.split_at(10).0,
         sizes: SMALL_SIZES,
         faults: LEADER_CRASHES,
     },
@@ -70,6 +93,7 @@ pub const STAGES: &[Stage] = &[
         seeds: 40,
         variations: 1,
         settings: "",
+        checks: CHECKS,
         sizes: SIZES_FROM_TWO,
         faults: &[
             (HoldMessages, 65),
@@ -93,6 +117,7 @@ pub const STAGES: &[Stage] = &[
         variations: 1,
         // A sync takes longer than a message, so a message that does not wait for it gets ahead.
         settings: "disk 8ms..12ms\n",
+        checks: CHECKS,
         sizes: ALL_SIZES,
         faults: &[
             (HoldMessages, 50),

@@ -4,7 +4,7 @@ use happens_before::check::Judgement;
 use happens_before::recorded::record;
 use happens_before::run::Run;
 use happens_before::view::Safety;
-use happens_before_maelstrom::lab::{self, DECLARATION, STAGES, Verdict};
+use happens_before_maelstrom::lab::{self, Coverage, DECLARATION, STAGES, Verdict};
 use happens_before_maelstrom::{PROTOCOLS, Shrinker, set_sandbox};
 use happens_before_sandbox::javascript;
 
@@ -97,20 +97,48 @@ fn assert_votes_not_judged(mut run: Run, words: &str) {
 }
 
 #[test]
-fn votes_are_not_judged_until_a_follower_reports_a_term() {
-    // After each start, all nodes time out together, so every voter has been a candidate.
-    let split = mutant("crash-all", "Math.random()", "(role === 'candidate' ? Math.random() : 0)");
-    assert_votes_not_judged(split, "no follower has reported a new term");
-}
-
-#[test]
-fn a_doubtful_first_election_is_described() {
+fn a_leader_without_an_election_fails() {
     let appointed = mutant(
         "crash-leader",
         "  recover();",
         "recover(); if (node.nodeId() === 'n0') { term = 1; becomeLeader(); }",
     );
-    assert_votes_not_judged(appointed, "n0 became the leader of term 1 with one vote of 3");
+    assert_fails(appointed, "Election quorum", "n0 became the leader of term 1 with one vote of 3");
+}
+
+#[test]
+fn a_constant_miscount_fails_whatever_the_program_reports() {
+    let one_reply = REFERENCE.replace("Math.floor(highestFirst.length / 2)", "1");
+    let five_nodes = "protocol raft-lab\nnodes 5\nlatency 2ms..8ms\nend 15s";
+    let words = "cannot have been confirmed by 3 of 5 nodes";
+    assert_fails(run(five_nodes, &one_reply), "Commit quorum", "committed index");
+    let silent = one_reply.replace("console.error", "void ");
+    assert_fails(run(five_nodes, &silent), "Commit quorum", words);
+}
+
+#[test]
+fn a_breach_that_a_missing_report_could_explain_does_not_pass() {
+    let without_entries = REFERENCE
+        .replace("from, log: log.slice(from) }", "log: role === 'leader' ? log.slice(1) : [] }");
+    let verdict = lab::judge(&mut run(THREE_NODES, &without_entries));
+    let Verdict::Unknown(why) = verdict else { panic!("{verdict:?}") };
+    assert!(why.contains("committed index 1") && why.contains("Report each change"), "{why}");
+}
+
+#[test]
+fn a_pass_names_what_no_run_has_judged() {
+    let caveats = |program: &str| {
+        let mut run = run(&STAGES[1].scenario(1), program);
+        assert_passes(&mut run);
+        Coverage::of(&STAGES[1], run.world()).caveats()
+    };
+    assert_eq!(caveats(REFERENCE), [""; 0]);
+    assert_eq!(
+        caveats(&REFERENCE.replace("console.error", "void ")),
+        [
+            "No run has judged “One leader per term” and “A leader has a majority of the votes”: no node has reported its state."
+        ]
+    );
 }
 
 #[test]
@@ -166,13 +194,13 @@ fn half_of_the_votes_do_not_win_even_the_first_election() {
 }
 
 #[test]
-fn a_missing_report_is_named_as_a_possible_cause() {
+fn votes_are_not_judged_by_reports_that_come_late() {
     let quiet = mutant(
         "crash-leader",
         "console.error",
         "if (term < 2 || role !== 'follower') console.error",
     );
-    assert_fails(quiet, "Election quorum", "unless a node answered before it reported");
+    assert_votes_not_judged(quiet, "reports may be late");
 }
 
 #[test]

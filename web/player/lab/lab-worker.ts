@@ -14,12 +14,16 @@ export type Request =
       readonly program: string;
     }
   | { readonly kind: "play"; readonly seed: string }
+  | { readonly kind: "coverage" }
+  | { readonly kind: "caveats"; readonly coverages: string[] }
   | { readonly kind: "begin"; readonly scenario: string }
   | { readonly kind: "shrink" };
 
 export interface Answer {
   readonly seeds?: readonly string[];
   readonly failure?: LabFailure | undefined;
+  readonly coverage?: string;
+  readonly caveats?: readonly string[];
   readonly canShrink?: boolean;
   readonly smallest?: string | undefined;
 }
@@ -42,6 +46,8 @@ async function handle(request: Request): Promise<Answer> {
   }
   return guarded(() => {
     if (test === undefined) throw new Error("The worker has no engine.");
+    if (request.kind === "coverage") return { coverage: test.coverage() };
+    if (request.kind === "caveats") return { caveats: test.caveats(request.coverages) };
     if (request.kind === "shrink") return { smallest: test.shrink() };
     if (request.kind === "begin") return { canShrink: test.begin_shrinking(request.scenario) };
     return { failure: test.play(request.seed) };

@@ -7,7 +7,7 @@ import type { Sweep } from "./sweep.js";
 
 /** `action` follows the result. The counts are outside the live region, which would read out each. */
 export function statusTemplate(sweep: Sweep | undefined, action: unknown): TemplateResult {
-  const outcome = sweep?.hasPassed ? "passed" : sweep?.failure ? "failed" : "";
+  const outcome = sweep?.hasPassed ? "passed" : sweep?.failure?.is_violation ? "failed" : "";
   const [heading, detail] = sweep ? wordsOf(sweep) : ["", texts.labUntested];
   return html`<div class="lab-status" data-outcome=${outcome}>
     <div role="status"><strong>${heading}</strong> ${detail} ${action}</div>
@@ -17,12 +17,14 @@ export function statusTemplate(sweep: Sweep | undefined, action: unknown): Templ
 
 function wordsOf(sweep: Sweep): [heading: string, detail: string] {
   const { failure, isOver, problem, seeds, seedsPassed, smallest } = sweep;
+  if (failure && !failure.is_violation)
+    return [texts.labSeedInDoubt(failure.seed), texts.labDoubt(failure.reason)];
   if (failure) {
     const shown =
       smallest === undefined ? texts.labRunIsWhole(failure.reason) : texts.labRunIsShrunk;
     return [texts.labSeedFails(failure.seed), isOver ? shown : texts.labShrinks];
   }
-  if (sweep.hasPassed) return [texts.labPasses(seeds), ""];
+  if (sweep.hasPassed) return [texts.labPasses(seeds), sweep.caveats?.join(" ") ?? ""];
   if (problem !== undefined) return [texts.labCannotTest, problem];
   return isOver ? [texts.labStopped, texts.labUnjudged(seedsPassed)] : [texts.labTests, ""];
 }

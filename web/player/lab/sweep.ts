@@ -19,6 +19,8 @@ export class Sweep {
   /** How many seeds there are; 0 until the workers have started. */
   seeds = 0;
   seedsPassed = 0;
+  /** What a pass has not judged. It is known once all seeds have passed. */
+  caveats: readonly string[] | undefined;
   failure: LabFailure | undefined;
   /** How many smaller scenarios have been tried. */
   candidates = 0;
@@ -43,7 +45,7 @@ export class Sweep {
   }
 
   get hasPassed(): boolean {
-    return this.seeds > 0 && this.seedsPassed === this.seeds;
+    return this.caveats !== undefined;
   }
 
   /** Ends the workers, even in the middle of a run. Their requests are never answered. */
@@ -61,7 +63,15 @@ export class Sweep {
     const load: Request = { kind: "load", module, stage, program: this.program };
     await Promise.all(this.#workers.map((worker) => this.#playSeeds(worker, load)));
     const [worker] = this.#workers;
-    if (worker && this.failure) await this.#shrink(worker, this.failure);
+    if (worker === undefined) return;
+    if (this.failure) await this.#shrink(worker, this.failure);
+    else if (this.seeds > 0) await this.#findCaveats(worker);
+  }
+
+  async #findCaveats(worker: LabWorker): Promise<void> {
+    const answers = await Promise.all(this.#workers.map((it) => it.ask({ kind: "coverage" })));
+    const coverages = answers.flatMap(({ coverage }) => coverage ?? []);
+    this.caveats = (await worker.ask({ kind: "caveats", coverages })).caveats;
   }
 
   async #playSeeds(worker: LabWorker, load: Request): Promise<void> {

@@ -63,7 +63,8 @@ function testedInLab(task: Task, scenario: string): Assessment | undefined {
       if (failure)
         return { goal, objection: texts.failsWithSeed(seed, failure.reason), explanation: "" };
     }
-    return { goal, reached: 0, objection: "", explanation };
+    const words = [explanation, ...test.caveats([test.coverage()])];
+    return { goal, reached: 0, objection: "", explanation: words.join(" ") };
   } finally {
     test.free();
   }

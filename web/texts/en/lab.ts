@@ -8,6 +8,8 @@ export const labStarts = "Starting";
 export const labProgress = (passed: number, all: number) => `${passed} of ${all} seeds pass`;
 export const labPasses = (seeds: number) => `All ${seeds} seeds pass.`;
 export const labSeedFails = (seed: string) => `Seed ${seed} does not pass.`;
+export const labSeedInDoubt = (seed: string) => `Seed ${seed} has no verdict, so it does not pass.`;
+export const labDoubt = (reason: string) => `The lab could not tell, because ${reason}.`;
 export const labShrinks = "Shrinking its run. Stop to see all of it.";
 export const labCandidates = (count: number) => `Runs tried: ${count}`;
 export const labRunIsShrunk = "It was shrunk to the smallest failing run found.";

@@ -16,7 +16,8 @@ pub(super) mod warnings;
 pub use shortfalls::Shortfall;
 
 use super::judge::properties::{
-    actual_value, breaks, compared, field_text, holds, is_comparison, is_met, no_verdict, threshold,
+    actual_value, breaks, compared, field_text, holds, is_comparison, is_in_doubt, is_met,
+    no_verdict, threshold,
 };
 use super::judge::unjudged::{judged_with, unjudged};
 use super::play::event_fields::raised_of;
@@ -337,6 +338,7 @@ impl Judge {
                         world.violations().is_empty()
                             && holds(property, 0, now_us, world)
                             && no_verdict(property, now_us, world).is_none()
+                            && !is_in_doubt(property, now_us, world)
                     };
                     let is_due = is_due && (is_end || !item.waits_for_end);
                     if is_due && enough && property.as_ref().is_none_or(is_met) {

@@ -198,3 +198,12 @@ pub(in crate::run) fn no_verdict(
     Some(world.judgement(check, now_us))
         .filter(|judgement| !matches!(judgement, Judgement::Holds(_) | Judgement::Unreported))
 }
+
+/// Whether a property names a check of a user's program, and any of that program's checks is unknown.
+pub(in crate::run) fn is_in_doubt(property: &Property, now_us: u64, world: &World) -> bool {
+    let declaration = world.members.declaration();
+    let is_unknown = |check: u8| matches!(world.judgement(check, now_us), Judgement::Unknown(_));
+    matches!(property, Property::Check(_))
+        && declaration.has_guests()
+        && (0..declaration.checks.len() as u8).any(is_unknown)
+}
