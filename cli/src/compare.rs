@@ -114,25 +114,31 @@ pub fn run(arguments: &Arguments) -> Status {
             None => eprintln!("warning: with {title}, {runs} left a check undecided"),
         }
     }
-    let status = match columns.as_slice() {
-        all if all.iter().any(|column| column.violated > 0) => Status::Violated,
-        all if all.iter().any(|column| column.unknown > 0) => Status::Unknown,
-        _ => Status::Holds,
-    };
     let partition = partition::reports(&text, &columns);
     let idle = columns.iter().map(|it| &it.protocol).filter(|it| takes_no_operation(&text, it));
     let without_operations: Vec<String> = idle.cloned().collect();
     for name in &without_operations {
-        let other = protocol_with_operations(&text, name).map(|it| format!(" Try {it} instead."));
+        let other = protocol_with_operations(&text, name)
+            .map(|it| format!(" The protocol {it} takes them."));
         eprintln!(
             "warning: {name} takes none of the scenario's operations, so it has no figures.{}",
             other.unwrap_or_default()
         );
     }
+    let status = match columns.as_slice() {
+        all if all.iter().any(|column| column.violated > 0) => Status::Violated,
+        all if all.iter().any(|column| column.unknown > 0) => Status::Unknown,
+        all if all.len() == without_operations.len() => Status::Unknown,
+        _ => Status::Holds,
+    };
     if arguments.json {
         return print_json(&Summary { status, columns, without_operations, partition }).max(status);
     }
-    out!("{}{}", table(&columns, &without_operations), partition::table(&partition));
+    out!(
+        "{}{}",
+        table(&columns, &without_operations),
+        partition::table(&partition, &without_operations)
+    );
     status
 }
 
@@ -259,7 +265,7 @@ fn milliseconds(us: u64) -> String {
 fn table(columns: &[Column], without_operations: &[String]) -> String {
     let mut out = format!("{:<31}", "");
     for column in columns {
-        let _ = write!(out, "{:>18}", column.title);
+        let _ = write!(out, " {:>17}", column.title);
     }
     out.push('\n');
     for (heading, cell) in ROWS {

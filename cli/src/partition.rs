@@ -26,16 +26,17 @@ pub fn reports(text: &str, columns: &[Column]) -> Vec<Report> {
     columns.iter().map(report).collect::<Option<_>>().unwrap_or_default()
 }
 
-/// Rows that continue the table of costs.
-pub fn table(reports: &[Report]) -> String {
+/// Rows that continue the table of costs. The protocols that are `idle` get no figures.
+pub fn table(reports: &[Report], idle: &[String]) -> String {
     if reports.is_empty() {
         return String::new();
     }
     let mut out = String::from("\nthe first partition, with the scenario's own seed\n");
     let mut row = |heading: &str, cell: &dyn Fn(&PartitionReport) -> Option<String>| {
         let _ = write!(out, "{heading:<31}");
-        for Report { report, .. } in reports {
-            let _ = write!(out, "{:>18}", cell(report).as_deref().unwrap_or("-"));
+        for Report { protocol, report } in reports {
+            let figure = cell(report).filter(|_| !idle.contains(protocol));
+            let _ = write!(out, "{:>18}", figure.as_deref().unwrap_or("-"));
         }
         out.push('\n');
     };

@@ -33,6 +33,7 @@ pub struct Clues {
     /// The first module that seems to have tried to use the network, and the sign of that.
     pub network_use: Option<(NodeId, Rc<str>)>,
     pub outages: crate::outages::Outages,
+    pub stalls: crate::stalls::Stalls,
 }
 
 /// How a program in a sandbox is written, which decides the words of some cures.

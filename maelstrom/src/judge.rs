@@ -85,6 +85,10 @@ impl Checker<Member> for Invariants {
         if !self.is_finished {
             self.watch_network(effects, &config, kernel);
         }
+        // The lab has its own check of progress.
+        if !config.is_lab {
+            self.clues.stalls.watch(&config, kernel);
+        }
         match member {
             Member::Node(node) => {
                 let last = node.log.iter().skip(node.log.len().saturating_sub(LOG_LINES));
@@ -110,7 +114,9 @@ impl Checker<Member> for Invariants {
                     if entry.ending.is_none() {
                         self.clues.outages.note(entry.request.kind(), id, &config, kernel);
                     }
-                    self.clues.outages.note_service(id, entry, &config, kernel);
+                    if !config.is_lab {
+                        self.clues.stalls.note(id, entry, &config, kernel);
+                    }
                     self.enter(id, entry, kernel);
                 }
                 if client.is_done() && self.done.insert(id) && !self.is_finished {

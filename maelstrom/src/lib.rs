@@ -39,6 +39,7 @@ mod results;
 mod service;
 mod sets;
 mod shrink;
+mod stalls;
 mod summary;
 mod tape;
 mod targets;

@@ -92,12 +92,9 @@ impl Test<'_> {
                 )
             )));
         }
-        // The lab has its own check of progress.
-        let silence =
-            self.clues.outages.lasting_silence(self.config).filter(|_| !self.config.is_lab);
-        Ok(silence
-            .filter(|_| matches!(verdict, Judgement::Holds(_)))
-            .map_or(verdict, Judgement::Unknown))
+        let doubt =
+            self.clues.stalls.doubt(self.config).filter(|_| matches!(verdict, Judgement::Holds(_)));
+        Ok(doubt.map_or(verdict, Judgement::Unknown))
     }
 
     fn availability(&self) -> Outcome {

@@ -27,7 +27,7 @@ export function choose(usual, words, onRequest = []) {
     if (first) return first;
     throw new Failure(
       `No part or check is called “${word}”. The parts are: ${names.join(", ")}. ` +
-        "--list shows their checks, and npm run test:all has more.",
+        "--list shows their checks. Only npm run test:all knows the long parts.",
     );
   });
   /** @param {Part} part @returns {Part[]} */

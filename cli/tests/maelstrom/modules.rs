@@ -223,7 +223,7 @@ fn a_program_that_stops_after_a_restart_does_not_pass() {
     );
     let program: String = place.read("node.js").lines().map(|it| format!("| {it}\n")).collect();
     for (workload, words) in [
-        ("echo", "no request succeeded at n0 from"),
+        ("echo", "no echo request succeeded at n0 from"),
         ("broadcast", "no final read succeeded at n0"),
     ] {
         let lines = "nodes 2\nset time-limit 25s\nat 2s kill n0\nat 3s restart n0\nend 50s";
@@ -234,6 +234,25 @@ fn a_program_that_stops_after_a_restart_does_not_pass() {
         let text = place.call("run deaf.hb").1;
         assert!(text.lines().any(|it| it.contains("unknown") && it.contains(words)), "{text}");
     }
+}
+
+#[test]
+fn reads_do_not_hide_that_writes_have_stopped() {
+    let place = Place::new();
+    place.write(
+        "node.js",
+        "const node = require('./node');
+        let value = null;
+        node.on('read', (it) => node.reply(it, { type: 'read_ok', value: value ?? 0 }));
+        node.on('add', (it) => {
+          if (value !== null) throw new node.RPCError(11);
+          value = it.body.delta;
+          node.reply(it, { type: 'add_ok' });
+        });
+        node.main();",
+    );
+    let test = "maelstrom test --bin node.js -w g-counter --node-count 1 --time-limit 8 --seed 1";
+    place.expect(test, 2, &["unknown  Requests are answered: no add request succeeded from"]);
 }
 
 #[test]

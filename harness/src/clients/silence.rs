@@ -23,7 +23,7 @@ const EARLY_US: u64 = 5_000_000;
 const GIVEN_UP_MAX: usize = 20;
 
 pub const ADVICE: &str = "A request needs `io.reply` at the server that has it, within the time of \
-                          `.line(\"set client-timeout 500ms\")`. Leave out of `.workload(…)` what the \
+                          `.line(\"set client-timeout 500ms\")`, and a redirect is no reply. Leave out of `.workload(…)` what the \
                           store does not support.";
 
 /// The operations of one kind on one key.
@@ -82,12 +82,17 @@ pub fn judge(world: &World, calm_us: u64) -> Option<Finding> {
         Some(us) => format!("The last one was answered at {}.", seconds(us)),
         None => ADVICE.to_string(),
     };
-    let statement = format!(
-        "No “{name} {key}” was answered, although the cluster has had {quiet} without faults, since \
-         {calm}. {advice}"
+    let silence = format!(
+        "was answered, although the cluster has had {quiet} without faults, since {calm}. {advice}"
     );
     let has_writes = all.values().any(|it| !it.is_read && it.answered_us.is_some());
-    let check = if series.is_read && has_writes { survival::CHECK } else { CHECK }.to_string();
+    let (check, statement) = match has_writes && series.is_read && survival::awaits_reads(world) {
+        true => {
+            (survival::CHECK, format!("This cannot be shown, because no read of {key} {silence}"))
+        }
+        false => (CHECK, format!("No “{name} {key}” {silence}")),
+    };
+    let check = check.to_string();
     let time_us = calm_us + DEADLINE_US;
     Some(Finding { check, statement, time_us, detector: Detector::Deadline, location: None })
 }

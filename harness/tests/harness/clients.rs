@@ -165,7 +165,7 @@ fn a_store_that_never_answers_the_last_reads_has_not_passed() {
     let failure = test::<STAYS_SILENT>().chaos(1..=1, "crash").seeds(0..5).try_run();
     let failure = failure.expect_err("nothing shows that the writes survive");
     assert_eq!(failure.check, "Acknowledged writes survive");
-    assert!(failure.statement.contains("No “get x” was answered"), "{failure}");
+    assert!(failure.statement.contains("no read of x was answered"), "{failure}");
 }
 
 #[test]

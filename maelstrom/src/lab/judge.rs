@@ -227,7 +227,7 @@ impl Judge {
         let now_us = kernel.now_us;
         self.trail.note_messages(id, reports, kernel);
         for heard @ (from, message) in &reports.heard {
-            self.quorums.note_receipt(id, heard, &self.safety);
+            self.quorums.note_receipt(id, heard, now_us, &self.safety);
             self.acknowledgements.note_message(*from, id, message.sent_us);
         }
         reports.sent.iter().for_each(|it| self.quorums.note_send(id, it));
@@ -338,9 +338,10 @@ impl Judge {
         let is_damage = check == check::RESULTS
             || (check::ELECTION_SAFETY..=check::STATE_MACHINE).contains(&check);
         if let Some(doubt) = self.quorums.doubt(check, config).filter(|_| is_damage) {
-            diagnosis = diagnosis
-                .rather(&doubt.rules)
-                .and(format!("By the reports, {}", doubt.finding.statement));
+            diagnosis = diagnosis.rather(&doubt.rules).and(format!(
+                "By the reports, which may be incomplete, {}",
+                doubt.finding.statement
+            ));
         }
         let crashes = &self.base.crashes;
         if let Some(loss) = crashes

@@ -48,6 +48,8 @@ pub struct Quorums {
     arrivals: BTreeMap<(NodeId, u64), Arrival>,
     /// By receiver and sender: when the newest message that has arrived was sent.
     heard_us: BTreeMap<(NodeId, NodeId), u64>,
+    /// By receiver and sender: the highest term of a message that has arrived, and when the first did.
+    informed: BTreeMap<(NodeId, NodeId), (u64, u64)>,
     /// For each node, the leader that it has last heard from, with that leader's term.
     told: BTreeMap<NodeId, (NodeId, u64)>,
     /// The first node whose report has come late.
@@ -114,8 +116,13 @@ impl Quorums {
         &mut self,
         node: NodeId,
         (from, message): &(NodeId, Message),
+        now_us: u64,
         safety: &Safety,
     ) {
+        let informed = self.informed.entry((node, *from)).or_default();
+        if message.term > informed.0 {
+            *informed = (message.term, now_us);
+        }
         let sent_us = self.heard_us.entry((node, *from)).or_default();
         *sent_us = message.sent_us.max(*sent_us);
         if safety.leaders().get(&message.term) == Some(from) {
@@ -165,11 +172,14 @@ impl Quorums {
         if is_elected {
             match self.election(node, before, state, config) {
                 Ok(()) => self.elections += 1,
-                Err(breach) if self.has_heard_too_few(node, state.term, config) => {
-                    return Err(breach);
-                }
                 Err(breach) => {
-                    let is_explicable = self.may_have_won(node, before, state, config);
+                    // A program may appoint its first leader, which the lab cannot tell from a bug.
+                    let is_appointed = self.elections == 0 && before.role == Role::Follower;
+                    if !is_appointed && self.has_heard_too_few(node, state.term, config) {
+                        return Err(breach);
+                    }
+                    let is_explicable =
+                        is_appointed || self.may_have_won(node, before, state, config);
                     self.raise(breach, is_explicable, config)?;
                 }
             }
@@ -251,9 +261,12 @@ impl Quorums {
     fn may_have_won(&self, node: NodeId, before: &State, state: &State, config: &Config) -> bool {
         let since_us = self.campaign_us(node, state.term, config);
         let may_have_voted = |voter: &NodeId| match self.abstention(*voter, node, state) {
-            Some(Abstention::Silent) => {
-                self.has_heard(*voter, node, since_us) && self.has_heard(node, *voter, since_us)
-            }
+            Some(Abstention::Silent) => self.informed.get(&(*voter, node)).is_some_and(|it| {
+                // Unless the campaign's beginning is known, its requests may bear an earlier term.
+                let asked_us =
+                    if since_us == 0 { Some(0) } else { (it.0 >= state.term).then_some(it.1) };
+                asked_us.is_some_and(|us| self.has_heard(node, *voter, us))
+            }),
             abstention => abstention.is_none(),
         };
         !self.has_kept_office(node, before, state)

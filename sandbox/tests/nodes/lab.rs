@@ -97,13 +97,15 @@ fn assert_votes_not_judged(mut run: Run, words: &str) {
 }
 
 #[test]
-fn a_leader_without_an_election_fails() {
-    let appointed = mutant(
+fn a_first_leader_without_an_election_does_not_pass() {
+    let mut appointed = mutant(
         "crash-leader",
         "  recover();",
         "recover(); if (node.nodeId() === 'n0') { term = 1; becomeLeader(); }",
     );
-    assert_fails(appointed, "Election quorum", "n0 became the leader of term 1 with one vote of 3");
+    let verdict = lab::judge(&mut appointed);
+    let Verdict::Unknown(why) = verdict else { panic!("{verdict:?}") };
+    assert!(why.contains("n0 became the leader of term 1 with one vote of 3"), "{why}");
 }
 
 #[test]

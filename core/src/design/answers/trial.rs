@@ -11,6 +11,7 @@ use crate::design::{DataError, Diagnosis, Metric, Period, Subject, Threshold};
 use crate::diagram::duration_text;
 use crate::language::{Action, Expectation, Kind};
 use crate::run::{PLAY_US, Run, Stop};
+use crate::view::Status;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -160,6 +161,8 @@ pub struct Observation {
     pub(super) errors: Vec<DataError>,
     /// The checks of those errors that the design promises nothing about.
     pub(super) unpromised: Vec<u8>,
+    /// Whether every machine of some part is down at the end.
+    pub(super) ends_in_outage: bool,
     /// It is empty unless the job asks for it.
     pub(super) aftermath: Aftermath,
 }
@@ -327,6 +330,7 @@ impl Trial {
             values: self.job.gauges.iter().map(|gauge| gauge.read(run)).collect(),
             errors: run.data_errors().iter().map(|it| DataError::clone(it)).collect(),
             unpromised: run.unpromised_data_errors().iter().filter_map(|it| it.check).collect(),
+            ends_in_outage: has_outage(run),
             aftermath: Aftermath::default(),
         }
     }
@@ -334,6 +338,14 @@ impl Trial {
 
 fn end_of(run: &Run) -> u64 {
     run.end_us().unwrap_or(PLAY_US)
+}
+
+fn has_outage(run: &Run) -> bool {
+    let kernel = &run.world().kernel;
+    let nodes = kernel.roster().into_iter().flat_map(|it| kernel.ids().zip(it.instances()));
+    let nodes = Vec::from_iter(nodes);
+    let mut parts = nodes.chunk_by(|one, next| one.1.part == next.1.part);
+    parts.any(|all| all.iter().all(|it| kernel.node(it.0).effective_status() == Status::Down))
 }
 
 fn opening(run: &Run) -> Period {

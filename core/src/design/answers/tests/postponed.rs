@@ -1,7 +1,8 @@
 //! A setting that only moves the damage past the end of the run is neither a cause nor a remedy.
 
-use super::source;
+use super::{SERVICE, source};
 use crate::design::answers::{Inquiry, Report};
+use alloc::format;
 
 /// A server dies between the reservation and the record.
 const UPLOADS: &str = "protocol system
@@ -51,9 +52,9 @@ fn remedies(design: &str) -> Report {
 #[test]
 fn a_longer_timeout_does_not_finish_a_request_whose_server_has_died() {
     let report = remedies(UPLOADS);
-    assert!(report.headline.contains("uploader-1"), "{}", report.headline);
-    assert!(!report.headline.contains("timeout"), "{}", report.headline);
-    assert!(report.remedies.iter().all(|it| !it.title.contains("timeout")), "{report:?}");
+    let causes = report.details.iter().find(|it| it.contains("uploader-1 crashes"));
+    assert!(causes.is_some_and(|it| !it.contains("timeout")), "{:?}", report.details);
+    assert!(report.remedies.iter().all(|it| !it.title.starts_with("Set “timeout")), "{report:?}");
 }
 
 #[test]
@@ -74,4 +75,24 @@ fn a_longer_timeout_is_still_a_cure_where_the_work_then_succeeds() {
     let report = remedies(design);
     assert!(report.headline.contains("“timeout 200ms” is too short"), "{}", report.headline);
     assert!(report.remedies[0].cures, "{report:?}");
+}
+
+#[test]
+fn a_longer_queue_does_not_cure_a_lasting_overload() {
+    let report = remedies(&format!(
+        "{SERVICE}set shoppers rate 60\nset app queue 20\nset shoppers timeout 60s\nend 8s\nexpect errors = 0"
+    ));
+    assert!(!report.headline.contains("“queue 20”"), "{}", report.headline);
+    assert!(report.remedies.iter().all(|it| !it.title.contains("queue")), "{report:?}");
+    assert!(report.remedies[0].cures, "{report:?}");
+}
+
+#[test]
+fn a_longer_time_to_live_helps_only_if_the_origin_comes_back() {
+    let design = "protocol system\npart people users\npart edge cdn\npart app service\n\
+                  request people view -> edge -> app\nset people rate 20\nset people keys 5\n\
+                  set edge ttl 1s\nat 3s crash app\nend 8s\nexpect availability >= 99%\n";
+    let names_ttl = |report: Report| report.headline.contains("ttl");
+    assert!(!names_ttl(remedies(design)));
+    assert!(names_ttl(remedies(&format!("{design}at 6s restart app"))));
 }

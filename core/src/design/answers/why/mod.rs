@@ -19,7 +19,7 @@ use super::source::{Role, Source};
 use super::trial::{Examined, Focus, Job, Observation};
 use super::verdicts::{self, GoalVerdict, Status};
 use super::{Question, Results, RunId, SECOND_US, measurements};
-use crate::design::{CHECKS, Setting, Unit};
+use crate::design::{CHECKS, Design, Setting, Unit};
 use crate::diagram::duration_text;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -131,7 +131,14 @@ impl Why {
 
     /// The job of a changed scenario, whose seed is `seed` higher.
     pub fn changed(&self, name: &str, change: &Change, seed: u32, own: &Observation) -> Job {
-        let scenario = change.scenario(&self.source, seed);
+        let scenario = change.scenario(&self.source, seed).and_then(|text| {
+            match own.ends_in_outage && keeps_copies_longer(&self.source.design, &text) {
+                true => {
+                    Err("a copy that lives longer only postpones an outage that never ends".into())
+                }
+                false => Ok(text),
+            }
+        });
         let name = if seed == 0 { name.into() } else { format!("{name}, with another seed") };
         let job = Job::new(&name, &scenario.as_deref().unwrap_or_default(), self.focus);
         let watch_from_us = own.focus_us.0.saturating_sub(2 * SECOND_US);
@@ -291,6 +298,14 @@ impl Why {
         tables.push(measurements::table(title, &seen.whole.measurements));
         tables
     }
+}
+
+/// Whether a changed scenario lets a cache or a CDN use its copies for longer.
+fn keeps_copies_longer(design: &Design, changed: &str) -> bool {
+    let Ok(Source { design: changed, .. }) = Source::new(changed) else { return false };
+    let settings = [Setting::Ttl, Setting::StaleIfError, Setting::StaleWhileRevalidate];
+    let mut parts = design.parts.iter().zip(&changed.parts);
+    parts.any(|(old, new)| settings.iter().any(|it| new.get(*it) > old.get(*it)))
 }
 
 fn time_table(examined: &Examined) -> Option<Table> {

@@ -28,6 +28,8 @@ const LAG_US: u64 = 2 * SECOND_US;
 const REQUESTS_MIN: u64 = 40;
 /// A count below this may be halved by chance.
 const COUNT_MIN: u64 = 30;
+/// A queue is growing if it gains this many requests in two seconds.
+const GROWTH_MIN: u64 = 5;
 
 /// What the runs of an inquiry measure.
 pub struct Gauges {
@@ -67,6 +69,8 @@ pub struct Problem {
     violated: Vec<String>,
     /// Whether it is the failures of one phase. The last guard is then on those of the whole run.
     can_move: bool,
+    /// If it is about failures, which a longer queue can postpone: how many wait in the last second.
+    backlog: Option<u64>,
     /// Whether it violates a goal.
     pub is_violation: bool,
     /// Whether so few requests show it that any change could remove it by chance.
@@ -208,6 +212,8 @@ impl Gauges {
             None => all,
         }));
         let can_move = movable.is_some();
+        let has_failures = targets.iter().any(|it| counts_failures(it.gauge.metric()));
+        let backlog = seen.intervals.last().map(|it| it.waiting).filter(|_| has_failures);
         let service = (!targets.is_empty()).then(|| Problem {
             is_rare: is_rare(&targets),
             targets,
@@ -216,6 +222,7 @@ impl Gauges {
             goals: goals.clone(),
             violated: violated.clone(),
             can_move,
+            backlog,
             is_violation,
         });
 
@@ -245,6 +252,7 @@ impl Gauges {
                 goals,
                 violated,
                 can_move: false,
+                backlog: None,
                 is_violation,
             }
         });
@@ -297,6 +305,11 @@ impl Gauges {
 fn violated_data(seen: &Observation) -> impl Iterator<Item = &String> {
     let checks = seen.goals.iter().filter(|it| CHECKS.contains(&&*it.goal));
     checks.filter(|it| it.status == Status::Violated).map(|it| &it.goal)
+}
+
+fn counts_failures(metric: Metric) -> bool {
+    use Metric::*;
+    matches!(metric, Availability | ErrorRate | Errors | Refused | Timeouts)
 }
 
 fn is_about_service(metric: Metric) -> bool {
@@ -426,7 +439,21 @@ impl Problem {
     }
 
     pub fn keeps_guards(&self, seen: &Observation) -> bool {
-        seen.cut_short.is_none() && self.guards.iter().all(|it| it.is_met_in(seen))
+        seen.cut_short.is_none()
+            && self.guards.iter().all(|it| it.is_met_in(seen))
+            && !self.has_growing_backlog(seen)
+    }
+
+    /// Whether another run ends with a longer queue that is still growing. Under the same load, its
+    /// requests would fail again once that is full.
+    fn has_growing_backlog(&self, seen: &Observation) -> bool {
+        let latest = seen.intervals.iter().rev().step_by(2).take(3);
+        let latest = Vec::from_iter(latest.map(|it| it.waiting));
+        self.backlog
+            .zip(latest.first())
+            .is_some_and(|(own, last)| *last > own * 3 / 2 + 2 * GROWTH_MIN)
+            && latest.len() > 1
+            && latest.windows(2).all(|pair| pair[0] >= pair[1] + GROWTH_MIN)
     }
 
     /// Whether a run misses any goal that the unchanged scenario meets.
@@ -467,6 +494,7 @@ impl Problem {
     /// Whether another run has about as many failures, only at another time.
     pub fn has_moved(&self, seen: &Observation) -> bool {
         self.can_move && self.guards.last().is_some_and(|it| it.relief(seen) < 50)
+            || self.has_growing_backlog(seen)
     }
 
     /// Whether a run does not have it, at whatever price.
