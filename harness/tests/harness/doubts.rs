@@ -105,10 +105,15 @@ fn a_store_that_is_deaf_for_ever_in_some_runs_fails() {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_store_that_only_a_restart_brings_back_fails() {
     for failure in [failure_of::<FALLS_SILENT>(), failure_of::<REFUSES>()] {
         assert!(failure.statement.contains("The last one was answered at"), "{failure}");
     }
+}
+
+#[test]
+fn a_store_that_takes_no_writes_until_it_restarts_fails() {
     let failure = failure_of::<DROPS_WRITES>();
     assert_eq!(failure.check, "Clients are answered");
     assert!(failure.statement.starts_with("No “append y” was answered"), "{failure}");

@@ -240,33 +240,31 @@ impl Quorums {
         self.heard_us.get(&(node, peer)).is_some_and(|sent_us| *sent_us >= since_us)
     }
 
-    /// A time before which no message to this node was a vote of this term.
-    fn campaign_us(&self, node: NodeId, term: u64, config: &Config) -> u64 {
+    /// Whether this node and all peers that can have answered it in this term are fewer than a majority.
+    fn has_heard_too_few(&self, node: NodeId, term: u64, config: &Config) -> bool {
         // If it asked everyone after it reported the term, earlier messages, such as pre-votes, are
         // not votes. Otherwise it may have asked before that report.
         let arrival = self.arrivals.get(&(node, term));
         let campaign =
             arrival.filter(|it| peers(node, config).all(|peer| it.asked.contains(&peer)));
-        campaign.filter(|_| self.laggard.is_none()).map_or(0, |it| it.at_us)
-    }
-
-    /// Whether this node and all peers that can have answered it in this term are fewer than a majority.
-    fn has_heard_too_few(&self, node: NodeId, term: u64, config: &Config) -> bool {
-        let since_us = self.campaign_us(node, term, config);
+        let since_us = campaign.filter(|_| self.laggard.is_none()).map_or(0, |it| it.at_us);
         let heard = peers(node, config).filter(|it| self.has_heard(node, *it, since_us));
         !config.is_real() && !is_majority(1 + heard.count(), config)
     }
 
     /// Whether it has a majority together with the nodes that have answered it without reporting its term.
     fn may_have_won(&self, node: NodeId, before: &State, state: &State, config: &Config) -> bool {
-        let since_us = self.campaign_us(node, state.term, config);
+        // If it has reported its candidacy late, its requests bear an earlier term.
+        let arrival = self.arrivals.get(&(node, state.term));
+        let is_prompt = arrival.is_some_and(|it| it.is_candidate && it.is_by_timer);
+        let asked_us = |voter: NodeId| match self.informed.get(&(voter, node)) {
+            _ if !is_prompt => Some(0),
+            informed => informed.filter(|it| it.0 >= state.term).map(|it| it.1),
+        };
         let may_have_voted = |voter: &NodeId| match self.abstention(*voter, node, state) {
-            Some(Abstention::Silent) => self.informed.get(&(*voter, node)).is_some_and(|it| {
-                // Unless the campaign's beginning is known, its requests may bear an earlier term.
-                let asked_us =
-                    if since_us == 0 { Some(0) } else { (it.0 >= state.term).then_some(it.1) };
-                asked_us.is_some_and(|us| self.has_heard(node, *voter, us))
-            }),
+            Some(Abstention::Silent) => {
+                asked_us(*voter).is_some_and(|us| self.has_heard(node, *voter, us))
+            }
             abstention => abstention.is_none(),
         };
         !self.has_kept_office(node, before, state)

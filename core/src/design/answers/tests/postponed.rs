@@ -79,9 +79,8 @@ fn a_longer_timeout_is_still_a_cure_where_the_work_then_succeeds() {
 
 #[test]
 fn a_longer_queue_does_not_cure_a_lasting_overload() {
-    let report = remedies(&format!(
-        "{SERVICE}set shoppers rate 60\nset app queue 20\nset shoppers timeout 60s\nend 8s\nexpect errors = 0"
-    ));
+    let more = "set shoppers rate 60\nset app queue 20\nset shoppers timeout 60s\nend 8s\nexpect errors = 0";
+    let report = Inquiry::remedies(&source(SERVICE, more), None).finish();
     assert!(!report.headline.contains("“queue 20”"), "{}", report.headline);
     assert!(report.remedies.iter().all(|it| !it.title.contains("queue")), "{report:?}");
     assert!(report.remedies[0].cures, "{report:?}");

@@ -201,7 +201,8 @@ impl Gauges {
         let count = seen.whole.get(Metric::Errors).unwrap_or(0);
         let movable = targets.first().and_then(|it| match is_violation {
             true => it.excess_failures(seen).filter(|own| 4 * own >= count),
-            false => seen.value(it.index - 1).filter(|_| it.gauge.metric() == Metric::ErrorRate),
+            false if it.gauge.metric() == Metric::ErrorRate => seen.value(it.index - 1),
+            false => None,
         });
         guards.extend(errors.clone().map(|all| match movable {
             // Another timeout only moves failures into another period, so the total must fall too.
