@@ -108,6 +108,23 @@ test("a failure is shrunk, and opens at its violation with a hint and the roles"
   expect(await scenario(page)).toContain("crash-leader");
 });
 
+test("a doubt does not pass a stage, and a pass names what was not judged", async ({ page }) => {
+  const elections = program("2-elections");
+  await openPage(page, "./#course/raft-lab-elections/2");
+  const appointed = `if (node.nodeId() === "n0") { term = 1; return becomeLeader(); }`;
+  await write(page, elections.replace('node.on("init", () => {', `$& ${appointed}`));
+  await button(page, "Test all seeds").click();
+  await expect(verdict(page)).toContainText(
+    /Seed 1 has no verdict, so it does not pass.*n0 became the leader of term 1 with one vote/s,
+  );
+  await expect(page.locator(".task.done")).toHaveCount(0);
+  await write(page, elections.replace("console.error", "void "));
+  await button(page, "Test all seeds").click();
+  await expect(verdict(page)).toContainText(
+    /All 10 seeds pass. No run has judged “One leader per term” and .*: no node has reported its state/,
+  );
+});
+
 test("Stop, other code and another step each end a test without a verdict @long", async ({
   page,
 }) => {
