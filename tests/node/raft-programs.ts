@@ -179,6 +179,11 @@ const ASKS_ITSELF: Edits = [
     'of node.nodeIds()) send(peer, { type: "request_vote"',
   ],
   ["  countVote(node.nodeId());", ""],
+  // Its own request may arrive after it has won.
+  [
+    "    resetElectionTimer();\n  }\n  send(",
+    'if (role !== "leader") resetElectionTimer(); } send(',
+  ],
 ];
 /** A node that has voted for itself goes on with that election after a restart. */
 const RESUMES_CANDIDACY: Edits = [

@@ -17,8 +17,11 @@ export function statusTemplate(sweep: Sweep | undefined, action: unknown): Templ
 
 function wordsOf(sweep: Sweep): [heading: string, detail: string] {
   const { failure, isOver, problem, seeds, seedsPassed, smallest } = sweep;
-  if (failure && !failure.is_violation)
-    return [texts.labSeedInDoubt(failure.seed), texts.labDoubt(failure.reason)];
+  if (failure && !failure.is_violation) {
+    // The run's own verdict follows, and has the hint.
+    const reason = failure.reason.replace(/\. Hint: .*/s, "");
+    return [texts.labSeedInDoubt(failure.seed), texts.labDoubt(reason)];
+  }
   if (failure) {
     const shown =
       smallest === undefined ? texts.labRunIsWhole(failure.reason) : texts.labRunIsShrunk;
