@@ -4,6 +4,7 @@ use crate::file::{Limit, TextFile, is_standard};
 use crate::guests;
 use crate::kinds::Kind;
 use crate::protocol_names;
+use crate::recordings::{self, is_recording};
 use crate::status::Status;
 use happens_before::catalogue;
 use happens_before::declare::{Declaration, Mode};
@@ -11,7 +12,7 @@ use happens_before::language::{
     Diagnostic, check_words, parse, resolve_protocol, suggest, suggest_protocol,
 };
 use happens_before::protocols::{Registered, find};
-use happens_before::recorded::FORMAT;
+use happens_before::recorded::Recorded;
 use happens_before::run::Run;
 use happens_before_maelstrom::{DECLARATIONS, VOCABULARIES};
 use std::collections::BTreeSet;
@@ -38,6 +39,28 @@ pub fn read(path: &Path) -> Option<String> {
 
 /// The text of a scenario file or, if there is no such file, of the built-in scenario with that name.
 pub fn read_scenario(path: &Path) -> Option<String> {
+    read_text(path, Limit::SCENARIO, |_| false)
+}
+
+/// What a file holds that may be a scenario or a recording.
+pub enum Input {
+    Scenario(String),
+    Recording(Box<Recorded>),
+}
+
+/// Like [`read_scenario`], but the file may also be a recording.
+pub fn read_scenario_or_recording(path: &Path) -> Option<Input> {
+    let is_named = Kind::named(path) == Some(Kind::Scenario);
+    let text = read_text(path, if is_named { Limit::SCENARIO } else { Limit::ANY }, is_recording)?;
+    if is_recording(&text) {
+        return Some(Input::Recording(recordings::read(&text, path)?.into()));
+    }
+    Limit::SCENARIO.check(text.len()).map_err(|why| complain_of_file(path, &why)).ok()?;
+    Some(Input::Scenario(text))
+}
+
+/// Refuses a file that is clearly no scenario, unless `is_welcome` accepts its text.
+fn read_text(path: &Path, limit: Limit, is_welcome: fn(&str) -> bool) -> Option<String> {
     let is_name = |name: &&str| name.chars().all(|c| c.is_alphanumeric() || c == '-');
     if let Some(name) =
         path.to_str().filter(is_name).filter(|_| !is_standard(path) && !path.is_file())
@@ -53,8 +76,9 @@ pub fn read_scenario(path: &Path) -> Option<String> {
             return None;
         }
     }
-    let text = TextFile::open(path, Limit::SCENARIO).map(|file| file.text());
+    let text = TextFile::open(path, limit).map(|file| file.text());
     let kind = match &text {
+        Ok(text) if is_welcome(text) => None,
         Ok(text) if Kind::named(path) != Some(Kind::Scenario) => Kind::of(path, text),
         Ok(_) => None,
         Err(_) => Kind::named(path).filter(|_| path.is_file()),
@@ -75,9 +99,14 @@ pub fn rewrite(file: &TextFile, content: &str) -> Status {
 
 /// Loads a scenario file as a run. Prints its errors if that fails.
 pub fn load(path: &Path) -> Result<Run, Status> {
-    let text = read_playable(path)?;
-    guests::run(&text).map_err(|wrong| {
-        complain(&wrong, &text, &path.display().to_string());
+    run_of(&read_scenario(path).ok_or(Status::Unreadable)?, path)
+}
+
+/// The run of a scenario that was read from this file. Prints its errors if it has any.
+pub fn run_of(text: &str, path: &Path) -> Result<Run, Status> {
+    guests::prepare_or_complain(text, path)?;
+    guests::run(text).map_err(|wrong| {
+        complain(&wrong, text, &path.display().to_string());
         Status::Unreadable
     })
 }
@@ -91,7 +120,7 @@ pub fn read_playable(path: &Path) -> Result<String, Status> {
 
 /// Prints a scenario's first `COMPLAINTS_MAX` errors, in the style of a compiler.
 pub fn complain(wrong: &[Diagnostic], text: &str, file_name: &str) {
-    if text.starts_with(&format!("{{\"format\":\"{FORMAT}\"")) {
+    if is_recording(text) {
         return Kind::Recording.complain(Path::new(file_name), "plays scenarios");
     }
     let told = wrong.iter().take(COMPLAINTS_MAX);

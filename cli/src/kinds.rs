@@ -1,7 +1,7 @@
 //! Recognises a file that was given to the wrong subcommand, and names the right one.
 
+use crate::recordings::is_recording;
 use happens_before::language::parse;
-use happens_before::recorded::FORMAT;
 use happens_before_maelstrom::VOCABULARIES;
 use std::path::Path;
 
@@ -22,7 +22,7 @@ impl Kind {
         if parse(text, VOCABULARIES).is_ok() {
             return Some(Kind::Scenario);
         }
-        if text.starts_with(&format!("{{\"format\":\"{FORMAT}\"")) {
+        if is_recording(text) {
             return Some(Kind::Recording);
         }
         let has_protocol = text.lines().any(|line| line.trim_start().starts_with("protocol "));

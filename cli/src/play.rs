@@ -1,9 +1,9 @@
 //! The report on a played scenario: its events, captions and verdicts. `run` and `test` share it.
 //! The verdicts come from the library.
 
+use crate::moments::Moment;
 use crate::output::out_line;
 use crate::status::Status;
-use crate::story::Moment;
 use crate::verdicts::Unpromised;
 use happens_before::run::{
     Departure, GoalView, Measurements, Outcome, PLAY_US, Run, STEPS_PER_CALL, Stop, Verdict,
@@ -37,7 +37,7 @@ pub struct Report {
     pub limit: Option<String>,
     pub events: u64,
     pub digest: String,
-    /// Empty until `run` fills it in: `test` does not need it.
+    /// Only `run --json` fills it in.
     pub story: Vec<Moment>,
     #[serde(serialize_with = "crate::renamed::with_former_names")]
     pub verdicts: Vec<Verdict>,

@@ -1,16 +1,16 @@
-//! `render FILE...`: draws instants of runs as SVG, or describes them in words.
+//! `render FILE...`: draws instants of runs and recordings as SVG, or describes them in words.
+
+mod subject;
 
 use crate::file::{is_same, is_standard};
-use crate::input;
 use crate::output::{out, warn_ignored};
-use crate::play;
 use crate::status::Status;
-use happens_before::export::{self, Still, describe, key_instant, sequence_instant, still_in};
 use happens_before::language::span_us;
-use happens_before::picture::{self, Size};
-use happens_before::run::{Run, seconds};
+use happens_before::picture::Size;
+use happens_before::run::seconds;
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
+use subject::Subject;
 
 /// The extensions of picture formats other than SVG.
 const OTHER_FORMATS: &[&str] =
@@ -27,17 +27,19 @@ enum View {
     Sequence,
     /// The rows of that diagram as sentences.
     SequenceWords,
+    /// The steps that led to a violation, as the table that a failing test prints.
+    Steps,
     /// A description in sentences instead of a picture.
     Words,
 }
 
 impl View {
     fn is_sequence(self) -> bool {
-        matches!(self, View::Sequence | View::SequenceWords)
+        matches!(self, View::Sequence | View::SequenceWords | View::Steps)
     }
 
     fn is_text(self) -> bool {
-        matches!(self, View::Words | View::SequenceWords)
+        matches!(self, View::Words | View::SequenceWords | View::Steps)
     }
 }
 
@@ -55,16 +57,16 @@ enum Theme {
 /// What to play, how far, and how to draw it.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Scenario files, names of built-in scenarios, or - for standard input.
+    /// Scenario files, names of built-in scenarios, recordings, or - for standard input.
     #[arg(required = true)]
     files: Vec<PathBuf>,
     /// The time to draw, such as 1500ms. Can be repeated. The default is the first violation, or
     /// else the middle caption. A sequence goes on to the end.
     #[arg(long, value_name = "TIME", value_parser = instant_of)]
     at: Vec<Instant>,
-    /// What to draw.
-    #[arg(long, value_enum, default_value = "stage")]
-    view: View,
+    /// What to draw [default: stage, or sequence for a recording]
+    #[arg(long, value_enum)]
+    view: Option<View>,
     /// The time at which the space-time diagram begins. The default is a few message delays before
     /// --at.
     #[arg(long, value_name = "TIME", value_parser = time_of)]
@@ -130,7 +132,6 @@ pub fn run(arguments: &Arguments) -> Status {
         );
         return Status::Unreadable;
     }
-    warn_of_ignored_flags(arguments);
     let several = files.len() * at.len().max(1) > 1;
     let folder = output.is_dir() || is_of_folder(output, several);
     if several && !folder {
@@ -150,17 +151,21 @@ pub fn run(arguments: &Arguments) -> Status {
         return Status::Unreadable;
     }
     let mut worst = Status::Holds;
-    for file in files {
-        let mut run = match input::load(file) {
-            Ok(run) => run,
+    for (index, file) in files.iter().enumerate() {
+        let mut subject = match Subject::load(file) {
+            Ok(subject) => subject,
             Err(status) => return status,
         };
+        let Some(view) = subject.view(arguments.view, file) else { return Status::Unreadable };
+        if index == 0 {
+            warn_of_ignored_flags(arguments, view);
+        }
         let name = name_of(file);
-        let extension = if arguments.view.is_text() { "txt" } else { "svg" };
+        let extension = if view.is_text() { "txt" } else { "svg" };
         let path = |when: &str| {
             if folder { output.join(format!("{name}{when}.{extension}")) } else { output.clone() }
         };
-        if let Some(end_us) = run.end_us()
+        if let Some(end_us) = subject.end_us()
             && let Some(late) = at.iter().find(|instant| instant.time_us > end_us)
         {
             let (word, end) = (&late.word, seconds(end_us));
@@ -170,27 +175,22 @@ pub fn run(arguments: &Arguments) -> Status {
             );
         }
         if at.is_empty() {
-            worst = worst.max(play::seek(&mut run, None, file.display()));
-            _ = if arguments.view.is_sequence() {
-                sequence_instant(&mut run)
-            } else {
-                key_instant(&mut run)
-            };
-            worst = worst.max(write(&path(""), &drawn(&run, arguments)));
+            worst = worst.max(subject.seek(None, view, file));
+            worst = worst.max(write(&path(""), &subject.drawn(view, arguments)));
         }
         for instant in at {
-            worst = worst.max(play::seek(&mut run, Some(instant.time_us), file.display()));
+            worst = worst.max(subject.seek(Some(instant.time_us), view, file));
             let when = if at.len() > 1 { format!("-{}", instant.word) } else { String::new() };
-            worst = worst.max(write(&path(&when), &drawn(&run, arguments)));
+            worst = worst.max(write(&path(&when), &subject.drawn(view, arguments)));
         }
     }
     worst
 }
 
-fn warn_of_ignored_flags(arguments: &Arguments) {
-    let Arguments { view, since, find, theme, narrow, size, .. } = arguments;
+fn warn_of_ignored_flags(arguments: &Arguments, view: View) {
+    let Arguments { since, find, theme, narrow, size, .. } = arguments;
     let has_width = matches!(view, View::Stage | View::Sequence);
-    if find.is_some() && !view.is_sequence() {
+    if find.is_some() && !matches!(view, View::Sequence | View::SequenceWords) {
         warn_ignored("--find", "it applies only to --view sequence");
     }
     if since.is_some() && !matches!(view, View::Spacetime) {
@@ -227,33 +227,6 @@ fn namesakes(files: &[PathBuf]) -> Option<(&Path, &Path)> {
         let first = files[..place].iter().find(|first| name_of(first) == name_of(second))?;
         Some((first.as_path(), second.as_path()))
     })
-}
-
-fn drawn(run: &Run, arguments: &Arguments) -> String {
-    let mut query = picture::sequence::Query::default();
-    query.find = arguments.find.clone().unwrap_or_default();
-    let view = match arguments.view {
-        View::Stage | View::Sequence => export::View::Stage,
-        View::SequenceWords => return export::sequence_words(run, &query).join("\n") + "\n",
-        View::Spacetime => export::View::Spacetime,
-        View::Words => return describe(run).join("\n\n") + "\n",
-    };
-    let theme = match arguments.theme.unwrap_or(Theme::Auto) {
-        Theme::Auto => picture::Theme::Auto,
-        Theme::Light => picture::Theme::Light,
-        Theme::Dark => picture::Theme::Dark,
-    };
-    let (narrow, since_us) = (arguments.narrow, arguments.since);
-    let is_too_late = since_us.is_some_and(|since_us| since_us >= run.time_us());
-    if is_too_late && matches!(arguments.view, View::Spacetime) {
-        let instant = seconds(run.time_us());
-        warn_ignored("--since", &format!("it is not before the instant drawn, {instant}"));
-    }
-    let still = Still { view, theme, narrow, since_us, ..Still::default() };
-    match arguments.view {
-        View::Sequence => export::sequence(run, &query, &still, arguments.size),
-        _ => still_in(run, &still, arguments.size),
-    }
 }
 
 fn write(path: &Path, text: &str) -> Status {

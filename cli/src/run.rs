@@ -3,22 +3,24 @@
 use crate::export::limit_vectors;
 use crate::file::{is_same, is_standard, warn_if_standard};
 use crate::input;
+use crate::moments::moments;
 use crate::output::{out, out_line, plain, warn_ignored};
 use crate::play::{self, Report};
 use crate::status::Status;
-use crate::story::{Happening, Moment, story};
+use crate::story::{steps_under, story};
 use crate::verdicts;
 use happens_before::design::Period;
 use happens_before::recorded::record;
 use happens_before::run::{Departure, EVENTS_MAX, Run, VerdictStatus, seconds, words_of};
 use happens_before::stamps::{StampKind, Stamps};
-use std::collections::BTreeMap;
+use happens_before_maelstrom::Blame;
 use std::fs::File;
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
-/// How many role changes, replies, membership changes or exits in a row are printed one by one.
-const IN_A_ROW: usize = 20;
+/// The warning about a caption that an edit has outdated. It matters only to the caption's author,
+/// whom `test` tells.
+const OUTDATED_CAPTION: &str = "written for another run";
 
 /// How many of the latest losses of unsynced records the summary lists.
 const LOSSES_MAX: usize = 3;
@@ -69,7 +71,6 @@ pub fn run(arguments: &Arguments) -> Status {
         eprintln!("warning: {}: {why}", arguments.file.display());
     }
     if arguments.json || arguments.stamps.is_none() {
-        report.story = story(&run);
         report.stall = run.stall();
         report.not_promised = verdicts::unpromised(&run, &report.verdicts);
         report.why =
@@ -82,12 +83,13 @@ pub fn run(arguments: &Arguments) -> Status {
         return Status::Unreadable;
     }
     if arguments.json {
+        report.story = moments(&run);
         return play::print_json(&report).max(report.status);
     }
     if let Some(kind) = arguments.stamps {
         return list(&mut run, kind).max(report.status);
     }
-    tell(&report).split_terminator('\n').for_each(|line| out_line!("{}", plain(line)));
+    tell(&report, &mut run).split_terminator('\n').for_each(|line| out_line!("{}", plain(line)));
     report.status
 }
 
@@ -138,7 +140,7 @@ fn limit_to_opening(run: &mut Run) -> Status {
     Status::Unknown
 }
 
-fn tell(report: &Report) -> String {
+fn tell(report: &Report, run: &mut Run) -> String {
     let mut out = String::new();
     if !report.title.is_empty() {
         out += &format!("{}\n", report.title);
@@ -146,13 +148,19 @@ fn tell(report: &Report) -> String {
     let Report { protocol, nodes, seed, .. } = report;
     let plural = if *nodes == 1 { "" } else { "s" };
     out += &format!("{protocol}, {nodes} node{plural}, seed {seed}\n\n");
-    for stretch in report.story.chunk_by(|a, b| routine_kind(a).and(routine_kind(b)).is_some()) {
-        out += &abridged(stretch);
-    }
+    out += &story(run);
     let end = report.limit.as_ref().map_or("the end".into(), |limit| format!("stopped at {limit}"));
     out += &format!("{:>9}  {end}, {} events\n\n", seconds(report.ended_us), report.events);
+    let violated_us = run.violations().first().map(|it| it.time_us);
     if let Some(why) = &report.stall {
         out += &format!("{why}\n\n");
+    } else if violated_us.is_none() && run.design().is_none() {
+        out += &format!("{}\n\n", run.situation());
+    }
+    let program_note = program_note(run);
+    if let Some(time_us) = violated_us {
+        run.seek(time_us);
+        out += &steps_under("How it happened", &run.transcript().steps());
     }
     if let Some(measurements) = &report.measurements {
         out += &format!("{}\n\n", measurements.summary());
@@ -176,7 +184,8 @@ fn tell(report: &Report) -> String {
     for idle in &report.without_effect {
         out += &format!("note: line {} had no effect: {}\n", idle.line, idle.why);
     }
-    for warning in &report.warnings {
+    out.extend(program_note);
+    for warning in report.warnings.iter().filter(|it| it.why != OUTDATED_CAPTION) {
         out += &format!("warning: line {}: {}\n", warning.line, warning.why);
     }
     out.extend(report.caveat.iter().map(|caveat| format!("warning: {caveat}\n")));
@@ -192,59 +201,11 @@ fn tell(report: &Report) -> String {
     out
 }
 
-/// For moments that can be very numerous, the plural to use in "... and 30 more replies".
-fn routine_kind(moment: &Moment) -> Option<&'static str> {
-    match moment.what {
-        Happening::Role { .. } => Some("role changes"),
-        Happening::Reply { .. } => Some("replies"),
-        Happening::Membership { .. } => Some("membership changes"),
-        Happening::Exit { .. } => Some("exits"),
-        _ => None,
-    }
-}
-
-/// Formats a stretch of routine moments. If a kind has many, only its first few are printed.
-fn abridged(stretch: &[Moment]) -> String {
-    let mut totals = BTreeMap::new();
-    stretch.iter().for_each(|moment| *totals.entry(routine_kind(moment)).or_insert(0) += 1);
-    let mut counts = BTreeMap::new();
-    let mut out = String::new();
-    for moment in stretch {
-        let kind = routine_kind(moment);
-        let count = *counts.entry(kind).and_modify(|count| *count += 1).or_insert(1);
-        let shown = if totals[&kind] > IN_A_ROW { IN_A_ROW / 2 } else { IN_A_ROW };
-        if count <= shown {
-            out += &line_of(moment);
-        } else if count == totals[&kind] {
-            let (time, kind) = (seconds(moment.time_us), kind.unwrap_or_default());
-            out += &format!("{time:>9}  ... and {} more {kind}\n", count - shown);
-        }
-    }
-    out
-}
-
-fn line_of(moment: &Moment) -> String {
-    let what = match &moment.what {
-        Happening::Caption { text, under } if under.is_empty() => format!("“{text}”"),
-        Happening::Caption { text, under } => format!("“{text}”\n{:11}“{under}”", ""),
-        Happening::Line { action, note } if note.is_empty() => format!("> {action}"),
-        Happening::Line { action, note } => format!("> {action} ({note})"),
-        Happening::Role { node, role, epoch } if epoch.is_empty() => format!("{node}: {role}"),
-        Happening::Role { node, role, epoch } => format!("{node}: {role}, {epoch}"),
-        Happening::Reply { client, request, reply: Some(reply) } => {
-            format!("{client}: {request} -> {reply}")
-        }
-        Happening::Reply { client, request, reply: None } => {
-            format!("{client}: {request} -> no reply, the client gives up")
-        }
-        Happening::Membership { node, change } => format!("{node}: {change}"),
-        Happening::Exit { node, at_start, reason } => {
-            let what = if *at_start { "refuses to start" } else { "exits" };
-            format!("{node} {what}: {reason}")
-        }
-        Happening::Violation { statement, cause } => {
-            format!("VIOLATED: {statement} {cause}").trim_end().to_string()
-        }
-    };
-    format!("{:>9}  {what}\n", seconds(moment.time_us))
+/// If a program has thrown an exception, says where its line is in the scenario.
+fn program_note(run: &Run) -> Option<String> {
+    let violation = run.violations().first().filter(|_| run.declaration().has_guests())?;
+    let Blame::Line(line) = Blame::of(violation)? else { return None };
+    let own = 1 + run.parsed().program().position(|(number, _)| u64::from(number) == line)?;
+    (own as u64 != line)
+        .then(|| format!("note: line {own} of the program is line {line} of the scenario\n"))
 }

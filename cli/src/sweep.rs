@@ -63,7 +63,7 @@ pub struct Arguments {
     /// Only print the scenarios, without playing them.
     #[arg(long)]
     print: bool,
-    /// Print the result as JSON.
+    /// Print the result as JSON, which also counts each kind of event and fault.
     #[arg(long)]
     json: bool,
 }
@@ -171,7 +171,7 @@ pub fn run(arguments: &Arguments) -> Status {
     if arguments.json {
         return print_json(&summary).max(status);
     }
-    out!("{}", table(&summary, &found.tally));
+    out!("{}", report(&summary, &found.tally));
     status
 }
 
@@ -371,7 +371,7 @@ fn replay(seed: u64, arguments: &Arguments) -> String {
     format!("happens-before sweep{words} --seeds {seed}..{next} --print | happens-before run -")
 }
 
-/// How the table shows a heading or row whose own name is fixed by resume files and `--json`.
+/// How the report shows a heading or row whose own name is fixed by resume files and `--json`.
 fn label(name: &str) -> &str {
     match name {
         "also" => "other",
@@ -394,24 +394,19 @@ fn label(name: &str) -> &str {
     }
 }
 
-/// What was exercised and what failed, for people.
-fn table(summary: &Summary, tally: &Tally) -> String {
+/// The result, and then what failed and what was never exercised. The counters are in `--json`.
+fn report(summary: &Summary, tally: &Tally) -> String {
     // Generated load is not counted, so a design has none.
     let answered = match summary.median_answered {
         0 => String::new(),
         count => format!(", {}", counted(count, "answered operation")),
     };
+    let (failing, unknown) = (counted(summary.failures.len() as u64, "run"), summary.unknown.len());
     let mut out = format!(
-        "{} runs with seeds {}: {} steps, {} events\nmedian run: {} steps{answered}\n",
+        "{failing} failed, {unknown} unknown\n\
+         {} runs with seeds {}: {} steps, {} events\nmedian run: {} steps{answered}\n",
         summary.runs, summary.seeds, summary.steps, summary.events, summary.median_steps
     );
-    for heading in HEADINGS {
-        for (name, count) in tally.rows(heading) {
-            let never = if count.enabled > 0 && count.times == 0 { "  never" } else { "" };
-            let (heading, name) = (label(heading), label(name));
-            let _ = writeln!(out, "{heading:<12}{name:<26}{:>12}{never}", count.times);
-        }
-    }
     for failure in summary.failures.iter().take(PRINTED) {
         let _ = writeln!(out, "\nseed {}: {}", failure.seed, plain(&failure.what.join("; ")));
         if !failure.check.is_empty() {
@@ -464,8 +459,5 @@ fn table(summary: &Summary, tally: &Tally) -> String {
         let _ =
             writeln!(out, "\nwithout a verdict in some runs: {check} ({})", plain(&counts.reason));
     }
-    let unknown = summary.unknown.len();
-    let failing = summary.failures.len();
-    let _ = writeln!(out, "\n{} failed, {unknown} unknown", counted(failing as u64, "run"));
     out
 }

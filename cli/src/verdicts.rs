@@ -41,7 +41,7 @@ pub fn unpromised(run: &Run, verdicts: &[Verdict]) -> Vec<Unpromised> {
 pub fn lines(report: &Report) -> String {
     let is_promised = |it: &&Verdict| report.not_promised.iter().all(|not| not.check != it.plain);
     let (violated, others): (Vec<&Verdict>, Vec<&Verdict>) = (report.verdicts.iter())
-        .filter(is_promised)
+        .filter(|it| is_promised(it) && !needs_a_setting(it))
         .partition(|it| it.status() == VerdictStatus::Violated);
     let errors = report.not_promised.iter().filter_map(|Unpromised { check, error }| {
         let DataError { time_us, statement } = error.as_ref()?;
@@ -49,8 +49,9 @@ pub fn lines(report: &Report) -> String {
         Some(format!("data error  At {time}: {statement} The design does not promise “{check}”.\n"))
     });
     let unpromised = report.not_promised.iter().filter(|it| it.error.is_none()).count();
+    let switched_off = report.verdicts.iter().filter(|it| is_promised(it) && needs_a_setting(it));
     let counts = [
-        (report.switched_off.len(), "that the settings switch off"),
+        (report.switched_off.len() + switched_off.count(), "that the settings switch off"),
         (unpromised, "that the design does not promise"),
     ];
     let counts = counts.iter().filter(|(count, _)| *count > 0);
@@ -68,9 +69,20 @@ pub fn lines(report: &Report) -> String {
         .collect()
 }
 
+/// Whether the protocol says that only another setting would let it judge this check, which the
+/// scenario does not name.
+fn needs_a_setting(verdict: &Verdict) -> bool {
+    let reason = verdict.reason();
+    verdict.status() == VerdictStatus::NotJudged
+        && verdict.line == 0
+        && (reason.starts_with("it needs ") || reason.contains(" “set "))
+}
+
 fn line(verdict: &Verdict) -> String {
     let word = match verdict.status() {
         VerdictStatus::Violated if verdict.expected => "expected",
+        // This is what fixing a bug looks like, so it must not read as a violation.
+        VerdictStatus::Violated if verdict.plain.starts_with("expect violated") => "not met",
         VerdictStatus::Violated => "VIOLATED",
         status => status.word(),
     };
@@ -78,9 +90,11 @@ fn line(verdict: &Verdict) -> String {
         "" => String::new(),
         formal => format!(" ({formal})"),
     };
-    let detail = match verdict.reason() {
-        "" => String::new(),
-        detail => format!(": {detail}"),
-    };
+    let reason = verdict.reason();
+    let detail =
+        match reason.strip_prefix("not met ").filter(|_| word == "not met").unwrap_or(reason) {
+            "" => String::new(),
+            detail => format!(": {detail}"),
+        };
     format!("{word:>10}  {}{formal}{detail}\n", verdict.plain)
 }

@@ -77,25 +77,45 @@ impl Failure {
     pub(crate) fn headline(&self) -> String {
         let Failure { name, seed, runs, check, statement, .. } = self;
         let time = seconds(self.time_us);
+        let what = match statement.split_once(" panicked") {
+            Some((node, _)) if !node.contains(' ') => format!("{node} panicked"),
+            _ => format!("{check}: violated"),
+        };
         format!(
             "“{name}” fails with seed {seed}, run {runs}.\n\n\
-             {check}: violated at {time}.\n{statement}\n"
+             {what} at {time}.\n{statement}\n"
         )
+    }
+
+    /// The steps are in a file beside the recording, because this released type can gain no field.
+    fn write_steps(&self, f: &mut fmt::Formatter<'_>, is_shrunk: bool) -> fmt::Result {
+        let read = |trace: &PathBuf| std::fs::read_to_string(steps_path(trace)).ok();
+        let steps = self.trace.as_ref().ok().and_then(read).unwrap_or_default();
+        if !steps.is_empty() {
+            let place = if is_shrunk { ", in the smallest scenario found" } else { "" };
+            writeln!(f, "How it happened{place}:\n")?;
+            steps
+                .lines()
+                .try_for_each(|line| writeln!(f, "{}", format!("    {line}").trim_end()))?;
+            writeln!(f)?;
+        }
+        if self.shrunk_statement != self.statement {
+            writeln!(f, "In the smallest scenario: {}\n", self.shrunk_statement)?;
+        }
+        Ok(())
     }
 }
 
 impl Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{}", self.headline())?;
-        if self.shrunk == self.text {
-            writeln!(f, "The scenario:\n")?;
-        } else {
+        let is_shrunk = self.shrunk != self.text;
+        self.write_steps(f, is_shrunk)?;
+        if is_shrunk {
             let time = seconds(self.shrunk_us);
-            writeln!(f, "The smallest scenario found that fails in the same way, at {time}:")?;
-            if self.shrunk_statement != self.statement {
-                writeln!(f, "{}", self.shrunk_statement)?;
-            }
-            writeln!(f)?;
+            writeln!(f, "The smallest scenario found that fails in the same way, at {time}:\n")?;
+        } else {
+            writeln!(f, "The scenario:\n")?;
         }
         let (lines, file) = (self.shrunk.lines().count(), scenario_path(&self.name, self.seed));
         let is_cut = lines > LINES_SHOWN_MAX
@@ -181,6 +201,11 @@ pub fn trace_path(name: &str, seed: u64) -> PathBuf {
 /// The path of a scenario that is too long for its report.
 pub fn scenario_path(name: &str, seed: u64) -> PathBuf {
     trace_path(name, seed).with_extension("hb")
+}
+
+/// The path of the steps that led to the failure in a recording.
+pub fn steps_path(trace: &Path) -> PathBuf {
+    trace.with_extension("txt")
 }
 
 /// How many characters of a test's name are kept, since a file name can have only 255 bytes.

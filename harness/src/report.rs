@@ -1,7 +1,7 @@
 //! Turns a failing run into a [`Failure`]: shrinks it, and records the result.
 
 use crate::determinism::REPEATABLE;
-use crate::failure::{Failure, LINES_SHOWN_MAX, link, scenario_path, trace_path};
+use crate::failure::{Failure, LINES_SHOWN_MAX, link, scenario_path, steps_path, trace_path};
 use crate::guard::{self, caught};
 use crate::library::with_settings;
 use crate::play::{self, Detector, Finding};
@@ -63,7 +63,7 @@ impl<P: Protocol> Harness<P> {
         Box::new(failure)
     }
 
-    /// Records the shrunk run up to its failure, and returns the file's path.
+    /// Records the shrunk run up to its failure, saves its steps, and returns the recording's path.
     fn record(&self, failing: &Failing, seed: u64) -> Result<PathBuf, String> {
         let Finding { check, statement, time_us, detector, .. } = failing.found.clone();
         if check == play::ENDS {
@@ -99,7 +99,9 @@ impl<P: Protocol> Harness<P> {
             Err(error) => json_error = Some(error.to_string()),
         });
         let path = trace_path(&self.name, seed);
-        json_error.map_or_else(|| save(&path, &file), Err).map(|()| path)
+        json_error.map_or_else(|| save(&path, &file), Err)?;
+        let steps: String = run.transcript().steps().iter().map(|it| format!("{it}\n")).collect();
+        save(&steps_path(&path), &steps).map(|()| path)
     }
 }
 

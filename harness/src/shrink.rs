@@ -17,6 +17,9 @@ use std::time::Duration;
 /// The number of runs at which `explore::Shrink` gives up.
 const RUNS_MAX: u64 = 20_000;
 
+/// The most runs that tidying the result may take, whatever the time.
+const TIDYING_RUNS_MAX: u64 = 20;
+
 /// How often shrinking says that it is still at work.
 const NOTICE_INTERVAL: Duration = Duration::from_secs(5);
 
@@ -101,7 +104,11 @@ impl<P: Protocol> Harness<P> {
             let place = panic_location(&message).unwrap_or_default();
             Err(format!("because a smaller run panicked{place}"))
         };
-        if let Err(why) = result.unwrap_or_else(panicked) {
+        let result = result.unwrap_or_else(panicked);
+        if let Ok(Some(tidy)) = caught(|| self.tidy(&job.best)) {
+            job.best = tidy;
+        }
+        if let Err(why) = result {
             let note = format!("# Shrinking stopped early, {why}. A smaller scenario may exist.\n");
             job.best.text.insert_str(0, &note);
         }
@@ -144,11 +151,7 @@ impl<P: Protocol> Harness<P> {
     fn reduce(&self, Failing { text, found }: &Failing, job: &mut Job) -> Result<(), String> {
         const UNREADABLE: &str = "because the scenario cannot be read";
         let original = parse(text, &[P::DECLARATION]).map_err(|_| UNREADABLE)?;
-        // Expected violations are not failures, so they must stay expected.
-        let keeps = |kind: &Kind| {
-            matches!(kind, Kind::Expect(Expectation::Violated(..)))
-                || kind.to_string() == found.check
-        };
+        let keeps = |kind: &Kind| is_kept(kind, found);
         // With the faults written out, they are removed together with the operations.
         let texts = freeze_chaos(text, &original, P::DECLARATION).into_iter().chain([text.clone()]);
         let mut tries = texts.map(|text| self.consider(&text, found.time_us, found));
@@ -196,6 +199,29 @@ impl<P: Protocol> Harness<P> {
         }
     }
 
+    /// The same scenario without the lines after its failure and the repairs that have no fault, if
+    /// it has any.
+    fn tidy(&self, Failing { text, found }: &Failing) -> Option<Failing> {
+        let (hit, keeps) = (hit_of(found, 0), |kind: &Kind| is_kept(kind, found));
+        let mut shrink =
+            Shrink::judged_by_caller(text, hit, Reductions::FAULTS, keeps, Self::KNOWN).ok()?;
+        shrink.tidy();
+        let mut tidiest = None;
+        while !shrink.progress().over && shrink.progress().played < TIDYING_RUNS_MAX {
+            let proposals = shrink.ask(1);
+            let play = |it: &Proposal| {
+                let (again, steps) =
+                    self.consider(&it.candidate().to_string(), it.until_us(), found);
+                let hit = again.as_ref().map(|it| hit_of(&it.found, steps));
+                tidiest = again.or(tidiest.take());
+                (hit, steps)
+            };
+            let results: Vec<_> = proposals.iter().map(play).collect();
+            shrink.tell(proposals, &results);
+        }
+        tidiest
+    }
+
     /// Plays a scenario. Returns its failure if that is of the original kind, and the steps taken.
     fn consider(&self, text: &str, until_us: u64, found: &Finding) -> (Option<Failing>, u64) {
         let Ok(played) = self.play_until(text, until_us) else { return (None, 0) };
@@ -219,6 +245,11 @@ impl<P: Protocol> Harness<P> {
         nodes.contains(&smaller.nodes())
             && requests(smaller) <= REQUESTS_MAX.max(requests(original))
     }
+}
+
+/// Expected violations are not failures, so they must stay expected.
+fn is_kept(kind: &Kind, found: &Finding) -> bool {
+    matches!(kind, Kind::Expect(Expectation::Violated(..))) || kind.to_string() == found.check
 }
 
 /// The shrinker replays a run up to its hit, so a hit comes just before a panic that ends the run.

@@ -106,6 +106,20 @@ pub fn unanswered(tally: &Tally, declaration: &Declaration) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use happens_before::explore::CheckCounts;
+
+    #[test]
+    fn a_check_that_is_unknown_in_some_run_and_holds_in_none_is_undecided() {
+        let tally_of = |holds, unknown, not_judged| {
+            let (mut tally, mut counts) = (Tally::default(), CheckCounts::default());
+            (counts.holds, counts.unknown, counts.not_judged) = (holds, unknown, not_judged);
+            tally.add_check("One copy", &counts);
+            tally
+        };
+        assert_eq!(undecided(&tally_of(0, 2, 1)).map(|it| it.0), Some("One copy"));
+        assert_eq!(undecided(&tally_of(1, 2, 0)), None);
+        assert_eq!(undecided(&tally_of(0, 0, 3)), None);
+    }
 
     #[test]
     fn a_summary_has_the_number_of_runs_and_what_never_happened() {

@@ -2,7 +2,7 @@
 //! nothing, and part of a history may look wrong when the whole is correct.
 
 use crate::models::{
-    Call, Consistency, Ending, Judgement, Model, Subject, Verdict, Workload, notes,
+    Call, Consistency, Ending, Judgement, Model, Subject, Verdict, Workload, culprits, notes,
 };
 use crate::question::Asked;
 
@@ -22,12 +22,15 @@ pub fn apply(judgement: &mut Judgement, calls: &[Call], has_faults: bool, asked:
         Verdict::Violated(found) => {
             let Subject::Model(model) = asked.subject else { return };
             let is_register = model.has_start() && !matches!(model, Model::Bank | Model::Counter);
-            if is_register && !asked.is_init_given {
+            let culprit = is_register.then(|| culprits::of(calls, found, model, asked.unit.name()));
+            let culprit = culprit.flatten();
+            if is_register && !asked.is_init_given && culprit.is_none() {
                 judgement.explanation.extend(notes::initial_value(calls, model));
             }
             let checked = (model, asked.consistency);
             let notes = notes::other_checkers(calls, checked, found, &judgement.anomalies);
             judgement.explanation.extend(notes);
+            culprit.into_iter().for_each(|it| it.add_to(judgement));
         }
         Verdict::Holds(_) | Verdict::NothingToCheck => {
             if let Some(reason) = why_inconclusive(judgement, calls, has_faults, asked) {

@@ -230,12 +230,13 @@ impl Invariants {
         self.history.push(Line { entry: entry.clone(), client, time_us, called_us, event });
     }
 
-    /// A node's mistake in one sentence, followed by its last log lines. The violation's index is
-    /// the scenario's line, if the program threw an exception.
+    /// A node's mistake in one sentence, followed by its last log lines. If the program threw an
+    /// exception, the sentence has the program's line, and the violation's index is the scenario's.
     fn diagnosis(&self, node: NodeId, mistake: &Mistake, config: &Config) -> Finding {
         let lines = &config.program_lines;
         let line = mistake.line.and_then(|line| lines.get((line as usize).checked_sub(1)?));
-        let place = line.map_or(String::new(), |line| format!("At line {line}, "));
+        let own = mistake.line.filter(|_| line.is_some());
+        let place = own.map_or(String::new(), |line| format!("At line {line}, "));
         let what = mistake.what.trim_end_matches('.');
         let statement = format!("{place}{} {what}.", config.name(node));
         let index = line.map_or(0, |line| u64::from(*line));

@@ -269,6 +269,7 @@ export const TOPICS = {
   errors: "which errors are sent",
   entry: "what an entry holds",
   elect: "how elections end",
+  timers: "how timers are reset",
   "leader-appends": "who adds entries",
   forwarding: "how requests are forwarded",
   "answer-candidates": "how candidates are answered",

@@ -31,6 +31,7 @@ use crate::guests;
 use crate::open::Serving;
 use crate::output::{out, out_line, plain};
 use crate::status::Status;
+use crate::story::steps_under;
 use driver::Driver;
 use flags::Flags;
 use happens_before_maelstrom::Live;
@@ -135,7 +136,15 @@ fn test(flags: &Flags, test: &Test) -> Result<Report, String> {
     let results = results::text(&report, &ended.live, options.workload);
     let mut text = format!("{heading}\n\n{}", report.text(&ended, names, &store));
     // The files come first, because the command ends if nobody reads its output.
-    text += &store.write(test, ended, &report, &results).inspect_err(|_| out!("{text}"))?;
+    let written = store.write(test, ended, &report, &results).inspect_err(|_| out!("{text}"))?;
+    let shrinks =
+        violated.filter(|it| *it < report.verdicts.len() && *is_simulated && !flags.no_shrink);
+    let steps = steps_under("How it happened", &written.steps);
+    // The steps of the shrunk run say more.
+    if shrinks.is_none() {
+        text += &steps;
+    }
+    text += &written.text;
     if test.has_own_names() {
         text += "The recording calls the nodes n0, n1 and so on, in the order of --nodes.\n";
     }
@@ -150,10 +159,9 @@ fn test(flags: &Flags, test: &Test) -> Result<Report, String> {
     // The test is stored and reported before shrinking begins, so that can be interrupted.
     let mut stored = store.finish(test, &results, &(text.clone() + &report.conclusion()));
     out!("{text}");
-    if let Some(check) =
-        violated.filter(|it| *it < report.verdicts.len() && *is_simulated && !flags.no_shrink)
-    {
-        let shrink = |()| simulation::keep_shrunk(test, report.verdicts[check].name, &store);
+    if let Some(check) = shrinks {
+        let shrink =
+            |()| simulation::keep_shrunk(test, report.verdicts[check].name, &steps, &store);
         stored = stored.and_then(shrink).map(|shrunk| out!("{shrunk}"));
     }
     out!("{}", report.conclusion());

@@ -20,10 +20,13 @@ struct Outline {
     blamed: Option<u64>,
 }
 
-/// Records a test that has ended.
-pub fn of_test(live: Live, out: impl Write) -> io::Result<()> {
+/// Records a test that has ended. Returns the steps that led to its violation, if it has one.
+pub fn of_test(live: Live, out: impl Write) -> io::Result<Vec<String>> {
     let outline = Outline::of(live.world(), live.replay_end_us());
-    live.replay(|run| outline.record(run, out))
+    live.replay(|run| {
+        outline.record(run, out)?;
+        Ok(run.causes().map_or_else(Vec::new, |_| run.transcript().steps()))
+    })
 }
 
 /// Plays a run to its end, and records it.

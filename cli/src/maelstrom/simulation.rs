@@ -9,6 +9,7 @@ use super::store::{SCENARIO, SHRUNK, SHRUNK_RECORDING, Store};
 use crate::output::{counted, plain};
 use crate::shrink::shrink;
 use crate::status::Status;
+use crate::story::steps_under;
 use happens_before::check::Violation;
 use happens_before::language::{Span, parse, span_us};
 use happens_before::run::PLAY_US;
@@ -198,30 +199,33 @@ pub fn keep(test: &Test, store: &Store) -> Result<String, String> {
     Ok(format!("--seed {} repeats this run exactly{replay}.\n", test.number))
 }
 
-/// Shrinks a test that violates this check, and stores the result. Returns the lines that show it.
-pub fn keep_shrunk(test: &Test, check: &str, store: &Store) -> Result<String, String> {
+/// Shrinks a test that violates this check, and stores the result. Returns the lines that show it,
+/// or else the test's own `steps`.
+pub fn keep_shrunk(test: &Test, check: &str, steps: &str, store: &Store) -> Result<String, String> {
+    let unshrunk = |why: &str| {
+        Ok(format!("It was not shrunk, because {why}.\n\n{steps}").trim_end().to_string() + "\n")
+    };
     note("Shrinking the failure. --no-shrink skips this.");
     let Ok(small) = shrink(&test.scenario, Some(check), parallel::cores()) else {
-        return Ok("It was not shrunk, because it does not fail when the nodes are called n0, n1 \
-                   and so on.\n"
-            .to_string());
+        return unshrunk("it does not fail when the nodes are called n0, n1 and so on");
     };
     if small.text == test.scenario {
-        return Ok("It was not shrunk, because every try would run the loop again.\n".to_string());
+        return unshrunk("every try would run the loop again");
     }
     let scenario = as_test(&small.text, test);
     let file = store.save(SHRUNK, &scenario)?;
     let Ended { live, .. } =
         play_quietly(&scenario, &[]).ok_or("the shrunk scenario cannot be played")?;
     let violation = live.world().violations().first().map(|it| plain(&it.statement));
-    File::create(file.with_file_name(SHRUNK_RECORDING))
+    let steps = File::create(file.with_file_name(SHRUNK_RECORDING))
         .and_then(|file| recording::of_test(live, BufWriter::new(file)))
         .map_err(|error| store.cannot_write(&error))?;
     let (code, lines): (Vec<&str>, Vec<&str>) = scenario.lines().partition(|it| is_code(it));
     let indented: String = lines.iter().map(|line| format!("    {}\n", plain(line))).collect();
+    let steps = steps_under("How it happened there", &steps);
     let copy = if code.is_empty() { "" } else { "Its file holds a copy of your program.\n" };
     Ok(format!(
-        "\nThe smallest failing scenario that was found:\n\n{indented}\n{}\n\n\
+        "\nThe smallest failing scenario that was found:\n\n{indented}\n{steps}{}\n\n\
          {copy}Replay it: happens-before run {}\nWatch it:  happens-before maelstrom serve\n",
         violation.unwrap_or_default(),
         file.display()

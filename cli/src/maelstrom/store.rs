@@ -64,6 +64,14 @@ fn unlink(link: &Path) {
     }
 }
 
+/// What there is to say about a test that has been written to the store.
+pub struct Written {
+    /// The lines that say where it is.
+    pub text: String,
+    /// The steps that led to its violation.
+    pub steps: Vec<String>,
+}
+
 impl Store {
     pub fn create(workload: &str) -> Result<Store, String> {
         let parent = Path::new(ROOT).join(workload);
@@ -124,7 +132,7 @@ impl Store {
         Ended { live, .. }: Ended,
         report: &Report,
         results: &str,
-    ) -> Result<String, String> {
+    ) -> Result<Written, String> {
         let mut text = String::new();
         let (end_us, last_us) = (live.replay_end_us(), live.time_us());
         if end_us < last_us {
@@ -143,7 +151,7 @@ impl Store {
             (LATENCY_PLOT, plots.latency()),
             (RATE_PLOT, plots.rate()),
         ];
-        files
+        let steps = files
             .into_iter()
             .try_for_each(|(name, text)| fs::write(self.folder.join(name), text))
             .and_then(|()| self.write_history(test, &live))
@@ -151,10 +159,10 @@ impl Store {
             .and_then(|file| recording::of_test(live, BufWriter::new(file)))
             .map_err(|error| self.cannot_write(&error))?;
         let folder = self.folder.display();
-        Ok(text
-            + &format!(
-                "The results are in {folder}. Watch the run with `happens-before maelstrom serve`.\n"
-            ))
+        text += &format!(
+            "The results are in {folder}. Watch the run with `happens-before maelstrom serve`.\n"
+        );
+        Ok(Written { text, steps })
     }
 
     fn write_history(&self, test: &Test, live: &Live) -> io::Result<()> {

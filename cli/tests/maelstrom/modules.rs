@@ -226,14 +226,73 @@ fn a_program_that_stops_after_a_restart_does_not_pass() {
         ("echo", "no echo request succeeded at n0 from"),
         ("broadcast", "no final read succeeded at n0"),
     ] {
-        let lines = "nodes 2\nset time-limit 25s\nat 2s kill n0\nat 3s restart n0\nend 50s";
+        let lines = "nodes 2\nset time-limit 25s\nat 2s kill n0\nat 3s restart n0\nend 50s\n\
+                     goal \"Behave\" nodes follow the protocol";
         place.write(
             "deaf.hb",
             format!("protocol maelstrom\nset workload {workload}\n{lines}\n{program}"),
         );
         let text = place.call("run deaf.hb").1;
         assert!(text.lines().any(|it| it.contains("unknown") && it.contains(words)), "{text}");
+        // That check holds, but a goal is not reached while another is in doubt.
+        assert!(text.contains("holds  Nodes follow") && text.contains("goal  Behave"), "{text}");
     }
+}
+
+#[test]
+fn frequent_kills_do_not_hide_that_a_program_stops_after_a_restart() {
+    let place = Place::new();
+    place.write(
+        "node.js",
+        "const node = require('./node'), isDeaf = node.disk.read().length > 0;
+        node.disk.append({});
+        node.on('generate', (it) => isDeaf || node.reply(it, { type: 'generate_ok', id: crypto.randomUUID() }));
+        node.main();",
+    );
+    let test = "maelstrom test --bin node.js -w unique-ids --node-count 3 --time-limit 20 --seed 1";
+    let kills = "--nemesis kill --nemesis-interval 2 --variations 0";
+    place.expect(&format!("{test} {kills}"), 2, &["no generate request succeeded at n0 from"]);
+}
+
+#[test]
+fn a_varied_run_without_final_reads_does_not_pass() {
+    let place = Place::new();
+    place.write(
+        "node.js",
+        "const node = require('./node'), value = [];
+        node.on('add', (it) => { value.push(it.body.element); node.reply(it, { type: 'add_ok' }); });
+        node.on('read', (it) => value.length > 20 || node.reply(it, { type: 'read_ok', value }));
+        node.main();",
+    );
+    let test = "maelstrom test --bin node.js -w g-set --node-count 1 --time-limit 3 --seed 1";
+    place.expect(test, 2, &["1 test passed", "seed 1.1", "no final read succeeded"]);
+}
+
+#[test]
+fn a_failure_shows_the_same_steps_as_its_recording() {
+    let place = Place::new();
+    place.write(
+        "node.js",
+        "const node = require('./node');
+        let next = 0;
+        node.on('generate', (it) => node.reply(it, { type: 'generate_ok', id: next++ }));
+        node.main();",
+    );
+    let test = "maelstrom test --bin node.js -w unique-ids --node-count 2 --time-limit 2 --seed 1";
+    let text =
+        place.expect(&format!("{test} --no-shrink"), 1, &["How it happened:", "generate_ok id=0"]);
+    let recording = format!("{}/recording.jsonl", place.results("unique-ids"));
+    let steps = place.expect(&format!("render {recording} --view steps"), 0, &["Violated: "]);
+    let mut rows = steps.lines().take_while(|line| !line.is_empty());
+    assert!(rows.clone().count() >= 4 && rows.all(|row| text.contains(row)), "{steps}\n{text}");
+    place.expect(&format!("render {recording}"), 0, &["<svg", "generate_ok id=0"]);
+    place.expect(
+        &format!("render {recording} --view stage"),
+        3,
+        &["is a recording, so --view must be"],
+    );
+    place.write("cut.jsonl", &place.read(&recording)[..5_000]);
+    place.expect("render cut.jsonl", 3, &["error: cut.jsonl, line "]);
 }
 
 #[test]

@@ -250,6 +250,13 @@ impl Shrink {
         }
     }
 
+    /// From now on, proposes only to remove the lines after the failure and the repairs that have no
+    /// fault. That takes only a few runs, so it is worth doing even when time has run out.
+    pub fn tidy(&mut self) {
+        (self.best, self.earlier) = (self.smallest().clone(), None);
+        (self.cursor, self.changed, self.is_finished) = (Cursor::of_tidying(), false, false);
+    }
+
     /// The plain name of the violated check. It is empty if the failure is not a check's.
     pub fn check(&self) -> &'static str {
         let checks = self.protocol.declaration.checks;
@@ -334,7 +341,12 @@ impl Shrink {
 
     /// Repeats the phase if it has helped. Otherwise starts the next phase or the next attempt.
     fn end_round(&mut self) {
-        let Cursor { attempt, phase, .. } = self.cursor;
+        let Cursor { attempt, phase, is_tidying, .. } = self.cursor;
+        if is_tidying {
+            self.is_finished |= !core::mem::take(&mut self.changed);
+            self.cursor = Cursor::of_tidying();
+            return;
+        }
         let phase = phase + usize::from(!core::mem::take(&mut self.changed));
         self.cursor = Cursor::of_phase(attempt, phase);
         if phase < PHASES.len() || self.is_finished {

@@ -17,7 +17,9 @@ pub use block::{BlockError, block, block_among, block_scenario, block_scenario_a
 pub use describe::describe;
 pub use jepsen::{jepsen, jepsen_of};
 pub use mermaid::{LINES_MAX, mermaid};
-pub use sequence::{sequence, sequence_instant, sequence_words};
+pub use sequence::{
+    recorded_sequence, recorded_sequence_words, sequence, sequence_instant, sequence_words,
+};
 pub use shiviz::{SHIVIZ_BYTES_MAX, shiviz, shiviz_within};
 pub use still::{Still, View, key_instant, still, still_in};
 

@@ -1,9 +1,11 @@
-//! Draws the sequence view of a run at its cursor, or gives it in words.
+//! Draws the sequence view of a run or a recording at its cursor, or gives it in words.
 
 use super::still::{Still, words_above};
 use crate::picture::Size;
+use crate::picture::Words;
 use crate::picture::sequence::Query;
-use crate::run::{PLAY_US, Run};
+use crate::recorded::Recorded;
+use crate::run::{PLAY_US, Run, seconds};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -40,6 +42,38 @@ pub fn sequence(run: &Run, query: &Query, still: &Still, room: Option<Size>) -> 
     if let Some(violation) = run.causes().and_then(|it| it.steps.last()) {
         words.caption = format!("Violated: {}", violation.under);
     }
-    let width = room.map_or(if still.narrow { NARROW_PX } else { WIDE_PX }, |it| it.width);
-    sequence.document(width, &words, still.theme)
+    sequence.document(width(still, room), &words, still.theme)
+}
+
+/// Like [`sequence_words`], for a recording.
+pub fn recorded_sequence_words(recorded: &Recorded, query: &Query) -> Vec<String> {
+    let mut rows = recorded.transcript().sequence(query).describe();
+    rows.extend(recorded.violation().map(|it| format!("Violated: {}", it.statement)));
+    rows
+}
+
+/// Like [`sequence`], for a recording.
+pub fn recorded_sequence(
+    recorded: &Recorded,
+    query: &Query,
+    still: &Still,
+    room: Option<Size>,
+) -> String {
+    let sequence = recorded.transcript().sequence(query);
+    let (protocol, time) = (recorded.declaration().title, seconds(recorded.time_us()));
+    let title = Some(recorded.title()).filter(|it| !it.is_empty()).unwrap_or(protocol);
+    let words = Words {
+        title: format!("{title} at {time}"),
+        description: sequence.describe().join(" "),
+        caption: recorded
+            .violation()
+            .map_or(title.into(), |it| format!("Violated: {}", it.statement)),
+        about: format!("{protocol} · {time}"),
+        lines: still.lines,
+    };
+    sequence.document(width(still, room), &words, still.theme)
+}
+
+fn width(still: &Still, room: Option<Size>) -> f64 {
+    room.map_or(if still.narrow { NARROW_PX } else { WIDE_PX }, |it| it.width)
 }

@@ -28,6 +28,7 @@ pub const PANICS_IN_CONFIG: u64 = 9;
 pub const PANICS_IN_TWO_WAYS: u64 = 10;
 pub const PANICS_LATE: u64 = 11;
 pub const PANICS_IN_DROP: u64 = 12;
+pub const EXITS_AFTER_A_RESTART: u64 = 13;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
@@ -78,7 +79,7 @@ impl Process for Node {
                 Stored::Corrupt => return Err(BootError("a record is corrupt")),
             }
         }
-        if **bug == SPINS {
+        if **bug == SPINS || **bug == EXITS_AFTER_A_RESTART && cx.now_us() > 0 {
             cx.set_timer((), 1_000_000);
         }
         Ok(Node::Server { store, last, bug: **bug, requests: 0 })
@@ -128,6 +129,7 @@ impl Process for Node {
     fn on_timer(&mut self, _timer: (), cx: &mut Context<Self>) {
         match self {
             Node::Client(client) => client.on_retry(cx),
+            Node::Server { bug: EXITS_AFTER_A_RESTART, .. } => cx.exit("it has had enough"),
             Node::Server { .. } => cx.set_timer((), 0),
         }
     }

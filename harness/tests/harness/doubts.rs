@@ -1,5 +1,6 @@
 //! A program that keeps the harness from judging it does not pass, and no restart hides its fault.
 
+use crate::buggy_store::{BuggyStore, EXITS_AFTER_A_RESTART};
 use crate::library::ms;
 use happens_before_test::clients::{Operation, Request, StateMachine, Store, WithClients};
 use happens_before_test::{Cluster, Failure, Harness, Io, Node, NodeId};
@@ -148,4 +149,18 @@ fn a_failure_is_recorded_after_every_kind_of_fault() {
             .expect_err("the pause leaves it stuck");
         assert!(failure.trace.is_ok(), "{fault}: {failure}");
     }
+}
+
+#[test]
+fn a_server_that_exits_after_the_last_restart_fails() {
+    let test = |bug: u64| {
+        let faults = "at 1s kill n1\nat 1100ms restart all\nend 5s";
+        Harness::<BuggyStore>::new("exits")
+            .scenario(&format!("protocol buggy\nnodes 2\nset bug {bug}\n{faults}"))
+            .eventually("All is well", ms(2_000), |_| Ok(()))
+    };
+    let failure = test(EXITS_AFTER_A_RESTART).try_run().expect_err("n1 is not there to be judged");
+    assert_eq!(failure.check, "All is well");
+    assert!(failure.statement.contains("n1 has stopped by itself"), "{failure}");
+    test(0).run();
 }

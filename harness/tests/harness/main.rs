@@ -15,6 +15,7 @@ mod library;
 mod one_server;
 mod properties;
 mod reports;
+mod steps;
 mod store;
 mod tickets;
 mod varied;

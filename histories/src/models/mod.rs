@@ -4,6 +4,7 @@
 
 mod calls;
 mod consistency;
+pub mod culprits;
 mod guess;
 mod keyed;
 mod names;

@@ -2,9 +2,6 @@
 
 use happens_before::check::Finding;
 
-/// How many candidates a hint explains. It only names the others.
-const EXPLAINED_MAX: usize = 2;
-
 macro_rules! rules {
     ($($variant:ident $topic:literal $text:literal,)*) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -89,6 +86,9 @@ rules! {
         "A node that hears from no leader must start an election, the others must be able to vote \
          for it, and the winner must keep sending heartbeats. Draw each timeout from a wide range, \
          such as 300 to 600 ms, or the votes will keep splitting (section 5.2).",
+    Timers "how timers are reset"
+        "A node has one election timer. Cancel the old timer whenever you set a new one, or each \
+         reset adds another that fires. The same goes for the heartbeat timer (section 5.2).",
     LeaderAppends "who adds entries"
         "Only the leader of a term creates that term's entries. After any wait, check that the node \
          still leads before it appends a request (section 5.3).",
@@ -133,18 +133,42 @@ impl Diagnosis {
         self
     }
 
-    pub fn with_hint(self, has_reports: bool) -> Finding {
-        let (explained, named) = self.rules.split_at(self.rules.len().min(EXPLAINED_MAX));
-        let mut sentences = Vec::new();
-        sentences
-            .extend((self.rules.len() > 1).then(|| "More than one mistake fits this run.".into()));
-        sentences.extend(explained.iter().map(|it| format!("Check {}. {}", it.topic(), it.text())));
-        let topics: Vec<&str> = named.iter().map(|rule| rule.topic()).collect();
-        sentences.extend((!named.is_empty()).then(|| format!("Also check {}.", list(&topics))));
-        if !has_reports && !named.is_empty() {
-            sentences.push("If the nodes report their state, the lab can tell more.".into());
+    /// Drops the rules about a log or a disk that the test has not called for, unless the evidence
+    /// leaves no other.
+    pub fn within_stage(mut self, needs_replication: bool, has_restarts: bool) -> Diagnosis {
+        let is_reached = |rule: &Rule| match rule {
+            Rule::StoreVote | Rule::StoreLog | Rule::Recover => has_restarts,
+            Rule::ElectionRestriction
+            | Rule::ConsistencyCheck
+            | Rule::TruncateOnConflict
+            | Rule::FollowerCommit
+            | Rule::CountCopies
+            | Rule::OwnTerm
+            | Rule::Apply
+            | Rule::AnswerAfterCommit
+            | Rule::SameEntry
+            | Rule::LeaderAppends
+            | Rule::Replicate => needs_replication,
+            _ => true,
+        };
+        if self.rules.iter().any(is_reached) {
+            self.rules.retain(is_reached);
         }
-        self.finding.hint(sentences.join(" "))
+        self
+    }
+
+    /// The hint explains the most likely rule, and only names the others.
+    pub fn with_hint(self, has_reports: bool) -> Finding {
+        let Some((first, others)) = self.rules.split_first() else { return *self.finding };
+        let mut hint = format!("Check {}. {}", first.topic(), first.text());
+        if !others.is_empty() {
+            let topics: Vec<&str> = others.iter().map(|rule| rule.topic()).collect();
+            hint += &format!(" Other mistakes fit this run too, in {}.", list(&topics));
+        }
+        if !has_reports && others.len() > 1 {
+            hint += " If the nodes report their state, the lab can tell more.";
+        }
+        self.finding.hint(hint)
     }
 }
 

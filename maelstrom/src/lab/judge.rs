@@ -4,8 +4,9 @@ use super::acknowledgements::Acknowledgements;
 use super::declare::check;
 use super::diagnosis::{Evidence, StaleAnswers};
 use super::director::{Cue, Director};
+use super::floods::Floods;
 use super::hints::{Diagnosis, Rule};
-use super::progress::{Rates, Stall};
+use super::progress::Stall;
 use super::quorums::Quorums;
 use super::report::Reports;
 use super::safety::{Checked, Safety};
@@ -32,7 +33,7 @@ pub struct Judge {
     stale: StaleAnswers,
     has_restarts: bool,
     director: Director,
-    rates: Rates,
+    floods: Floods,
     /// How many lines of the history the director has seen.
     lines_seen: usize,
     /// What the present handler has violated.
@@ -56,7 +57,7 @@ impl Checker<Member> for Judge {
             stale: StaleAnswers::default(),
             has_restarts: false,
             director: Director::new(),
-            rates: Rates::default(),
+            floods: Floods::default(),
             lines_seen: 0,
             violation: None,
             has_failed: false,
@@ -104,7 +105,7 @@ impl Checker<Member> for Judge {
                 self.acknowledgements.note_message(id, *to, kernel.now_us);
             } else if id.0.max(to.0) < kernel.servers {
                 self.director.observer.note_send((id, *to), message, kernel);
-                let flood = self.rates.count([id, *to], kernel.now_us, &config);
+                let flood = self.floods.count([id, *to], message, kernel.now_us, &config);
                 found.extend(flood.map(|it| self.conclude(it, &config)));
             }
         }
@@ -343,6 +344,7 @@ impl Judge {
                 doubt.finding.statement
             ));
         }
+        diagnosis = diagnosis.within_stage(config.needs_replication, self.has_restarts);
         let crashes = &self.base.crashes;
         if let Some(loss) = crashes
             .latest_loss(&diagnosis.finding.nodes)

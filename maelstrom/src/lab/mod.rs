@@ -10,6 +10,7 @@ mod declare;
 mod diagnosis;
 mod director;
 mod faults;
+mod floods;
 mod hints;
 mod holds;
 mod judge;

@@ -1,4 +1,4 @@
-//! The check of progress: requests that the cluster must serve in time, and floods of messages.
+//! The check of progress: requests that the cluster must serve in time.
 
 use super::declare::check;
 use super::hints::{Diagnosis, Rule};
@@ -12,14 +12,11 @@ use happens_before::process::NodeId;
 use happens_before::run::seconds;
 use happens_before::view::Status;
 use happens_before::world::Kernel;
-use std::collections::BTreeMap;
 
 /// A majority that is running and connected must serve a request within this time.
 const DEADLINE_US: u64 = 10_000_000;
 /// The pause before the next node is tried.
 const RETRY_US: u64 = 60_000;
-/// A flood would take minutes to simulate up to that deadline, so it is a violation by itself.
-const MESSAGES_PER_SECOND_MAX: u32 = 1_000;
 
 /// Whether both nodes are running, and messages pass both ways.
 pub fn reaches(kernel: &Kernel, a: NodeId, b: NodeId) -> bool {
@@ -141,23 +138,5 @@ impl Demand {
         };
         let violation = Finding::new(check::PROGRESS, NodeId(0), statement);
         Err(Stall::Violated(Diagnosis::new(violation.nodes(self.nodes.clone()), rules)))
-    }
-}
-
-/// For each link, the present second and its number of messages.
-#[derive(Clone, Default)]
-pub struct Rates(BTreeMap<[NodeId; 2], (u64, u32)>);
-
-impl Rates {
-    /// Counts a message.
-    pub fn count(&mut self, link: [NodeId; 2], now_us: u64, config: &Config) -> Option<Diagnosis> {
-        let (rate, second) = (self.0.entry(link).or_default(), now_us / 1_000_000);
-        *rate = (second, if rate.0 == second { rate.1 + 1 } else { 1 });
-        (rate.1 == MESSAGES_PER_SECOND_MAX).then(|| {
-            let [from, to] = link.map(|it| config.name(it));
-            let statement = format!("{from} sent {} messages to {to} within a second.", rate.1);
-            let finding = Finding::new(check::PROGRESS, link[0], statement);
-            Diagnosis::new(finding, &[Rule::Replicate, Rule::TruncateOnConflict, Rule::Elect])
-        })
     }
 }

@@ -11,7 +11,7 @@ import {
   syntaxHighlighting,
 } from "@codemirror/language";
 import { setDiagnostics } from "@codemirror/lint";
-import { Compartment, Transaction } from "@codemirror/state";
+import { Transaction } from "@codemirror/state";
 import { drawSelection, EditorView, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { theme } from "../editor/theme.js";
@@ -32,7 +32,6 @@ const colours = HighlightStyle.define([
 
 export class CodeEditor {
   readonly #view: EditorView;
-  readonly #gutter = new Compartment();
   #lines: readonly number[] = [];
   #mark = "";
 
@@ -46,7 +45,7 @@ export class CodeEditor {
       root,
       doc: source,
       extensions: [
-        this.#gutter.of([]),
+        lineNumbers(),
         history(),
         drawSelection(),
         EditorView.lineWrapping,
@@ -92,13 +91,9 @@ export class CodeEditor {
     this.#view.dispatch({ changes, annotations: Transaction.userEvent.of("replace") });
   }
 
-  /** Gives each line its number. Further lines count on from the last. */
-  number(lines: readonly number[]): void {
-    if (lines.join() === this.#lines.join()) return;
+  /** Takes the scenario's line for each of its own, by which failures are marked. */
+  place(lines: readonly number[]): void {
     this.#lines = lines;
-    const formatNumber = (line: number): string =>
-      String(lines[line - 1] ?? (lines.at(-1) ?? 0) + line - lines.length);
-    this.#view.dispatch({ effects: this.#gutter.reconfigure(lineNumbers({ formatNumber })) });
   }
 
   /** Marks the scenario's line at which the program failed, and scrolls to it. */

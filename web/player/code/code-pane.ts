@@ -109,7 +109,7 @@ export class CodePane {
     this.#text = text;
     this.#source = source;
     if (isAnother && source.trimEnd() !== editor.source.trimEnd()) editor.source = source;
-    editor.number(lines);
+    editor.place(lines);
   }
 
   #workloadsTemplate(): TemplateResult | typeof nothing {

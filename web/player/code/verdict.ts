@@ -10,6 +10,7 @@ import { STATUS_ICONS, summaryOf as summaryOfChecks } from "../panels/check-stat
 import type { CurrentRun } from "../current-run.js";
 import type { SidePanel } from "../panels/side-panel.js";
 import type { Shell } from "../shell.js";
+import { programOf } from "./program.js";
 
 export interface VerdictDeps {
   readonly run: CurrentRun;
@@ -57,17 +58,19 @@ const button = (label: string, press: () => void): TemplateResult =>
 
 /** The headline and the hint are above the picture, so they are repeated only if the panel covers it. */
 function violationTemplate(
-  { shell, panel }: VerdictDeps,
+  { shell, panel, run }: VerdictDeps,
   { statement, summary = statement, failure, hint, blame }: Violation,
   goToLine: (line: number) => void,
 ): TemplateResult {
   const { line } = blame ?? {};
+  // The editor counts the program's own lines.
+  const ownLine = programOf(run.view?.text ?? "").lines.indexOf(line ?? 0) + 1;
   const isBrief = shell.hasRoomForPanel && line === undefined && failure !== undefined;
   return html`<p class="invalid">
     ${icons.octagon}
     <span>
       <strong>${texts.testFails}</strong> ${isBrief ? `${failure}.` : hint ? summary : statement}
-      ${line === undefined ? nothing : button(texts.goToCodeLine(line), () => goToLine(line))}
+      ${line === undefined ? nothing : button(texts.goToCodeLine(ownLine), () => goToLine(line))}
       ${shell.hasRoomForPanel ? nothing : button(texts.showHowItHappened, () => void panel.uncoverPicture())}
     </span>
   </p>`;

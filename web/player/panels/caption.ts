@@ -32,7 +32,7 @@ export function captionOf(view: Captioned | undefined, toTheGuess = ""): Caption
     // With a hint, the evidence is long. Its first sentence is the headline.
     const [, first = summary, rest = ""] = /^(.*?\.) (.*)$/s.exec(summary) ?? [];
     const caption = hint ? first : statement;
-    const advice = `${rest}\nHint: ${hint?.replaceAll(/(?<=\.) (?=Check |Also check )/g, "\n")}`;
+    const advice = `${rest}\nHint: ${hint?.replace(/ (?=Other mistakes fit )/, "\n")}`;
     // The narration of users' own code knows nothing about its failure.
     const isTold = beat?.time === time && !view.description.has_bodies;
     const own = view.description.has_bodies && check ? texts.checkHasFailed(check) : "";

@@ -99,6 +99,9 @@ pub(super) const PHASES: &[&[Pass]] = &[
     ],
 ];
 
+/// The passes that remove what cannot matter. They take only a few runs.
+const TIDYING: &[Pass] = &[Pass::Tail, Pass::IdleRepairs];
+
 /// How often the phases may run from the original scenario. The order in which lines are removed
 /// decides which minimal scenario is found, and some are much larger than others.
 pub(super) const ATTEMPTS_MAX: usize = 7;
@@ -119,6 +122,8 @@ pub(super) struct Cursor {
     chunk_size: usize,
     /// The position within the pass.
     position: usize,
+    /// Whether it is in the passes of [`TIDYING`] instead of a phase.
+    pub is_tidying: bool,
 }
 
 impl Cursor {
@@ -127,9 +132,15 @@ impl Cursor {
         Cursor { attempt, phase, ..Cursor::default() }
     }
 
+    /// The beginning of the passes that only tidy.
+    pub fn of_tidying() -> Cursor {
+        Cursor { is_tidying: true, ..Cursor::default() }
+    }
+
     /// The pass that it is in.
     pub fn pass(self) -> Option<Pass> {
-        PHASES.get(self.phase)?.get(self.pass).copied()
+        let passes = if self.is_tidying { TIDYING } else { PHASES.get(self.phase)? };
+        passes.get(self.pass).copied()
     }
 
     /// The next position, for when a candidate is rejected. After an accepted candidate the cursor
@@ -167,7 +178,7 @@ pub(super) fn next_candidate(
 ) -> Option<(Cursor, Scenario)> {
     while let Some(pass) = cursor.pass() {
         let proposal = match class_removed_by(pass) {
-            _ if !allowed.allows(pass) => Candidate::PassFinished,
+            _ if !allowed.allows(pass) && !cursor.is_tidying => Candidate::PassFinished,
             Some(class) => without_chunk(&best.scenario, class, allowed, &mut cursor),
             None => propose(best, protocol, allowed, pass, cursor.position),
         };

@@ -158,11 +158,8 @@ impl Run {
             return;
         }
         let Some(parsed) = self.allowed(&action) else { return };
-        let fault = parsed.fault();
-        let models = fault.map_or("", |fault| fault.models);
-        let beyond = fault.map_or("", |fault| {
-            fault.why_untolerated(self.declaration(), &self.scenario).unwrap_or_default()
-        });
+        let models = parsed.fault().map_or("", |fault| fault.models);
+        let beyond = self.why_untolerated(&parsed, Some(self.now_us));
         menu.push(Choice { group, label, action, models, beyond });
     }
 

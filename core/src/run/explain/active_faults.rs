@@ -141,8 +141,8 @@ impl Run {
     /// the action is invalid or is not a fault.
     pub fn fault_note(&self, action: &str) -> Option<FaultNote> {
         let parsed = crate::language::parse_action(action, &self.scenario, self.protocol);
-        let fault = parsed.ok()?.fault()?;
-        let beyond = fault.why_untolerated(self.declaration(), &self.scenario).unwrap_or_default();
+        let parsed = parsed.ok()?;
+        let (fault, beyond) = (parsed.fault()?, self.why_untolerated(&parsed, None));
         Some(FaultNote { words: action.to_string(), models: fault.models, beyond })
     }
 }

@@ -10,6 +10,7 @@ pub(super) mod cuts;
 pub(super) mod describe;
 pub(super) mod divergence;
 pub(super) mod evidence;
+mod fault_model;
 pub(super) mod inspect;
 pub(super) mod operations;
 mod sequence;

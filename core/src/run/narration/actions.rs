@@ -176,9 +176,7 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
     if nodes.is_empty() && text.starts_with(' ') {
         return None;
     }
-    let fault = action.fault();
-    let beyond = fault
-        .map_or("", |it| it.why_untolerated(run.declaration(), run.parsed()).unwrap_or_default());
+    let beyond = run.why_untolerated(action, None);
     // The reason is about servers, and would be misleading for a client or a service.
     if beyond.is_empty() || spares_servers {
         return Some((text, under.to_string()));

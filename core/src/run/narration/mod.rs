@@ -20,12 +20,14 @@ mod updates;
 
 use super::{Beat, Run};
 use crate::declare::CheckKind;
+use crate::world::TraceEventKind;
 use crate::world::jobs::Explanations;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 use happens_before_sim::design::Period;
+use names::Roles;
 use narrator::Narrator;
 pub(super) use phrases::Phrases;
 use table::Table;
@@ -65,6 +67,33 @@ impl Run {
             story.into_iter().chain(narrated).enumerate().collect();
         ordered.order_by_key(|(index, beat)| (beat.time, *index));
         ordered.into_iter().map(|(_, beat)| beat).collect()
+    }
+
+    /// The story for a reader who has no picture. It has the scenario's own captions too, but the
+    /// narration goes on between them. Within an instant, a cause comes before its effect.
+    pub fn whole_story(&self) -> Vec<Beat> {
+        use TraceEventKind::{Answer, Exit, GiveUp, Line};
+        let mut story = self.beats().0;
+        story.retain(|beat| beat.line > 0);
+        // A caption stands for the protocol's events at its instant, but need not say what the
+        // scenario has done or what a client has got.
+        let is_news = |beat: &&Beat| {
+            let kind = self.event(beat.event).filter(|_| beat.event > 0).map(|it| it.what);
+            matches!(kind, Some(Line | Answer | GiveUp | Exit))
+                || story.binary_search_by_key(&beat.time, |it| it.time).is_err()
+        };
+        let mut narrator = Narrator::new(self, 0);
+        let narrated: Vec<Beat> = narrator.beats(self).skip(1).filter(is_news).cloned().collect();
+        let mut ordered: Vec<(usize, Beat)> =
+            narrated.into_iter().chain(story).enumerate().collect();
+        ordered.order_by_key(|(index, beat)| (beat.time, beat.event, *index));
+        ordered.into_iter().map(|(_, beat)| beat).collect()
+    }
+
+    /// How things stand at the cursor, in a few sentences.
+    pub fn situation(&self) -> String {
+        let (text, under) = Roles::new(self, &self.narration_table()).apply(outcome::closing(self));
+        format!("{text} {under}").trim_end().into()
     }
 
     /// A few sentences for the report on a finished run, if a fault keeps it from making progress or

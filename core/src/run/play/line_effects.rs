@@ -6,7 +6,6 @@ use crate::language::{Action, Kind, Scenario};
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::run::narration::caption_pins::Validity;
-use crate::world::jobs::Configuration;
 use crate::world::{LineClass, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -179,9 +178,11 @@ impl Run {
             };
             if let Some(fault) = statement.kind.fault() {
                 view.models = fault.models;
-                view.beyond = fault
-                    .why_untolerated(world.members.declaration(), scenario)
-                    .unwrap_or_default();
+                view.beyond = match &statement.kind {
+                    Kind::At { time_us, action } => self.why_untolerated(action, Some(*time_us)),
+                    Kind::When { then, .. } => self.why_untolerated(then, None),
+                    _ => fault.why_untolerated(self.declaration(), scenario).unwrap_or_default(),
+                };
             }
             let execution = match rank_of(world, line) {
                 Some((class, rank)) => lines.first_execution(class, rank, events),

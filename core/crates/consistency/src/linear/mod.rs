@@ -11,6 +11,7 @@
 //! call, or never. Simulated runs use this checker when their witness order does not explain the
 //! results (`happens_before::check::search`).
 
+mod appends;
 mod hash;
 mod history;
 mod just_in_time;
@@ -28,6 +29,8 @@ mod violation;
 #[cfg(test)]
 mod tests;
 
+#[doc(hidden)]
+pub use appends::doubled_append;
 pub use history::{History, HistoryError, Operation, Return};
 pub use just_in_time::JustInTime;
 pub use search::{Budget, Decided, Progress, Search, Verdict};

@@ -366,7 +366,7 @@ pub(super) fn judgement(view: &WorldView<LoadBalancing>, check: u8) -> Judgement
     match Invariant::at(check) {
         Some(Invariant::Conservation) => of("accepted request", "accepted requests"),
         Some(Invariant::Ejection) => {
-            of("request while a server had failed", "requests while a server had failed")
+            of("request after a server had failed its probes", "requests after a server had failed its probes")
         }
         Some(Invariant::FailOpen) => {
             of("request while all servers were ejected", "requests while all servers were ejected")

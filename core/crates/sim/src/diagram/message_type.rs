@@ -1,12 +1,13 @@
 //! Finds a message's type in its text, for the label of its arrow.
 
+use super::message_fields::{content, is_text_format, items};
 use alloc::string::String;
 
 /// The fields in which libraries keep the variant of a message.
 const TYPE_FIELDS: [&str; 7] = ["type", "msg_type", "kind", "msg", "message", "body", "payload"];
 
-/// The `type` of a message in JSON, or the name of its variant in Rust's `Debug` output. Any other
-/// text is returned whole.
+/// The `type` of a message in JSON, or the name of its variant in Rust's `Debug` output or in
+/// protobuf's text format. Any other text is returned whole.
 ///
 /// ```
 /// # use happens_before_sim as happens_before;
@@ -16,77 +17,55 @@ const TYPE_FIELDS: [&str; 7] = ["type", "msg_type", "kind", "msg", "message", "b
 /// assert_eq!(message_type("Peer(Vote(VoteRequest { term: 2 }))"), "Vote");
 /// ```
 pub fn message_type(text: &str) -> String {
-    if text.starts_with('{') {
-        let value = field(text, |name| name == "\"type\"").and_then(|it| it.strip_prefix('"'));
-        return value.and_then(|it| it.split('"').next()).unwrap_or("message").into();
+    if let Some(inner) = text.strip_prefix('{') {
+        let value = items(inner).into_iter().find(|it| it.0 == "type");
+        let value = value.and_then(|it| it.1.strip_prefix('"')?.split('"').next());
+        return value.unwrap_or("message").into();
     }
-    let (mut label, mut rest) = split_name(text);
-    if label.is_empty() || !(rest.is_empty() || rest.starts_with('(') || rest.starts_with(" {")) {
+    let (mut label, rest) = split_name(text);
+    let mut inner = match is_text_format(text) {
+        true => Some(text),
+        false if rest.starts_with('(') || rest.starts_with(" {") => content(text),
+        false => None,
+    };
+    if label.is_empty() && inner != Some(text) || inner.is_none() && !rest.starts_with('(') {
         return text.into();
     }
     // `Peer(Append { … })` may be a wrapper, and `Vote(Ballot { … })` a variant with its content.
-    let mut content = "";
-    loop {
-        if let Some(inner) = rest.strip_prefix('(') {
-            let (name, after) = split_name(inner);
-            let is_variant = after.strip_prefix('(').is_some_and(|it| !split_name(it).0.is_empty());
-            match name {
-                "" => break,
-                _ if separators(inner).any(|(_, byte)| byte == b',') => break,
-                _ if is_variant => label = name,
-                _ if after.starts_with(" {") => {
-                    content = if name.starts_with(label) { "" } else { name }
+    let mut wrapped = "";
+    while let Some(own) = inner.take() {
+        match items(own)[..] {
+            [("", value)] => {
+                let (name, after) = split_name(value);
+                let is_variant = after
+                    .strip_prefix('(')
+                    .is_some_and(|it| !split_name(it).0.is_empty() || is_text_format(it));
+                if is_variant && !name.is_empty() {
+                    (label, inner) = (name, content(value));
+                } else if after.starts_with(" {") {
+                    wrapped = if name.starts_with(label) { "" } else { name };
+                    inner = content(value);
                 }
-                _ => break,
             }
-            rest = after;
-        } else {
-            match field(rest, |name| TYPE_FIELDS.contains(&name)).map(split_name) {
-                Some((name, after)) if !matches!(name, "" | "Some" | "None") => {
-                    (label, content, rest) = (name, "", after);
+            ref fields => {
+                let value = fields.iter().find(|it| TYPE_FIELDS.contains(&it.0)).map(|it| it.1);
+                let nested = fields.iter().find(|it| it.1.starts_with('{')).map(|it| it.0);
+                match split_name(value.unwrap_or_default()).0 {
+                    // In protobuf's text format, the variant of a `oneof` is a field.
+                    "" if label.is_empty() => label = nested.unwrap_or_default(),
+                    "" | "Some" | "None" => {}
+                    name => (label, wrapped, inner) = (name, "", value.and_then(content)),
                 }
-                _ => break,
             }
         }
     }
-    [label, content].join(" ").trim_end().into()
+    if label.is_empty() { text.into() } else { [label, wrapped].join(" ").trim_end().into() }
 }
 
 /// The capitalised name that a text begins with, which may be empty, and the rest.
 fn split_name(text: &str) -> (&str, &str) {
     let end = text.find(|it: char| !it.is_alphanumeric() && it != '_').unwrap_or(text.len());
     text.split_at(if text.starts_with(char::is_uppercase) { end } else { 0 })
-}
-
-/// The commas and colons that are in no further bracket or string, up to the bracket that closes this one.
-fn separators(inner: &str) -> impl Iterator<Item = (usize, u8)> {
-    let (mut depth, mut is_quoted, mut is_escaped) = (0u32, false, false);
-    let bytes = inner.bytes().enumerate().map_while(move |(at, byte)| {
-        match byte {
-            _ if is_escaped => is_escaped = false,
-            b'\\' => is_escaped = true,
-            b'"' => is_quoted = !is_quoted,
-            _ if is_quoted => {}
-            b'{' | b'[' | b'(' => depth += 1,
-            b'}' | b']' | b')' => depth = depth.checked_sub(1)?,
-            b',' | b':' if depth == 0 => return Some(Some((at, byte))),
-            _ => {}
-        }
-        Some(None)
-    });
-    bytes.flatten()
-}
-
-/// The text from the value of a field on, if the text begins with an object that has the field.
-fn field(text: &str, is_wanted: impl Fn(&str) -> bool) -> Option<&str> {
-    let (inner, mut start) = (text.trim_start().strip_prefix('{')?, 0);
-    for (at, byte) in separators(inner) {
-        if byte == b':' && is_wanted(inner[start..at].trim()) {
-            return Some(inner[at + 1..].trim_start());
-        }
-        start = at + 1;
-    }
-    None
 }
 
 #[cfg(test)]
@@ -106,6 +85,10 @@ mod tests {
             ("Message { from: NodeId(1), msg_type: MsgAppend, body: [1] }", "MsgAppend"),
             ("Paxos(Envelope { to: 2, msg: Prepare(Prepare { n: 1 }) })", "Prepare"),
             ("Put { key: \"kind: X\", body: Some(1) }", "Put"),
+            ("msg_type: MsgAppend to: 2 entries {term: 1}", "MsgAppend"),
+            ("Peer(Raft(msg_type: MsgVote to: 2))", "MsgVote"),
+            ("from: 1 append {term: 1}", "append"),
+            ("error: no leader", "error: no leader"),
             ("Vote for n2 in term 3", "Vote for n2 in term 3"),
             ("[1, 2]", "[1, 2]"),
             ("Élan(", "Élan"),

@@ -4,8 +4,9 @@
 use super::faults::{Fault, Need};
 use super::fields::FieldHistory;
 use super::past::CausalPast;
-use super::{Failure, changes, instants, messages};
+use super::{Failure, changes, instants, messages, missing};
 use crate::declare::Field;
+use crate::language::listed;
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::run::narration::Phrases;
@@ -70,6 +71,10 @@ pub(super) fn choose<'a>(
     {
         chooser.add_as(id, sentence, String::new());
     }
+    for (id, sentence) in missing::steps(run, failure, &operations, &chooser.phrases) {
+        chooser.add_as(id, sentence, String::new());
+    }
+    operations.replies().for_each(|(_, id, _)| chooser.add_if_it_changes(run.start_of_step(id)));
     let change =
         operations.last_server().and_then(|(node, during)| chooser.fields.latest(node, during));
     operations.outage().into_iter().chain(change).for_each(|id| chooser.add(id));
@@ -84,6 +89,7 @@ pub(super) fn choose<'a>(
     chooser.add_named_nodes(past);
     chooser.add_parting();
     chooser.steps.order_by_key(|step| step.event);
+    chooser.merge_equal_reads();
     chooser.steps
 }
 
@@ -130,6 +136,36 @@ impl<'a> Chooser<'a> {
                 text,
                 changes::of(self.run, id, &event) + &changes::unsynced(self.run, id),
             );
+        }
+    }
+
+    /// Adds a step of code without captions, if it changes its node.
+    fn add_if_it_changes(&mut self, id: EventId) {
+        if self.run.trace.get(id).is_some_and(|it| !changes::of(self.run, id, &it).is_empty()) {
+            self.add(id);
+        }
+    }
+
+    /// Of the steps in a row in which the same read gets the same answer, the first stands for all.
+    fn merge_equal_reads(&mut self) {
+        let read_of = |step: &Step| {
+            let end = self.run.trace.get(step.event?).filter(|it| it.what == Kind::Answer)?;
+            let operation = self.run.world().members.history().get(end.a as usize)?;
+            let is_read = matches!(operation.request.split(' ').next(), Some("read" | "get"));
+            is_read.then_some((&operation.request, &operation.answer))
+        };
+        let name = |step: &Step| step.node.map_or("", |it| self.phrases.name(it.0));
+        let mut steps = core::mem::take(&mut self.steps).into_iter().peekable();
+        while let Some(mut step) = steps.next() {
+            let mut others = Vec::new();
+            let is_equal = |it: &Step| read_of(it).is_some() && read_of(it) == read_of(&step);
+            while let Some(other) = steps.next_if(is_equal) {
+                others.extend(Some(name(&other)).filter(|it| !others.contains(it)));
+            }
+            if !others.is_empty() {
+                step.under = format!("The next read by {} returns the same.", listed(others));
+            }
+            self.steps.push(step);
         }
     }
 

@@ -3,6 +3,7 @@
 use super::past::CausalPast;
 use super::{Failure, Recurs};
 use crate::language::{Action, Fate, Kind, Scenario};
+use crate::picture::sequence::NECESSARY;
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::run::expand_chaos;
@@ -30,7 +31,7 @@ pub(super) enum Need {
 impl Need {
     pub fn sentence(self) -> &'static str {
         match self {
-            Need::Necessary => "Without this, the violation does not happen.",
+            Need::Necessary => NECESSARY,
             Need::Changes => "Without this, the check fails only in another way.",
             Need::Needless | Need::Untested => "",
         }

@@ -68,6 +68,11 @@ impl<'a> Operations<'a> {
         Operations { run, events: origins.keys().next().map_or(end, |it| *it)..end, sent, replies }
     }
 
+    /// The events that send the replies, each with its operation.
+    pub fn replies(&self) -> impl Iterator<Item = (u32, EventId, TraceEvent)> {
+        self.replies.iter().map(|(operation, (id, event))| (*operation, *id, *event))
+    }
+
     pub fn is_empty(&self) -> bool {
         self.events.is_empty()
     }
@@ -108,7 +113,7 @@ impl<'a> Operations<'a> {
     }
 
     /// The partition or the cut that has lost a message, if one has.
-    fn cut_before(&self, loss: EventId, phrases: &Phrases) -> Option<(EventId, String)> {
+    pub fn cut_before(&self, loss: EventId, phrases: &Phrases) -> Option<(EventId, String)> {
         let lost = self.run.trace.get(loss).filter(|it| it.sub == Loss::Cut as u8)?;
         let is_on_link = |it: &TraceEvent| {
             [it.node, it.peer] == [lost.node, lost.peer]

@@ -11,6 +11,7 @@ mod fields;
 mod history;
 mod instants;
 mod messages;
+mod missing;
 mod parting;
 mod past;
 mod places;

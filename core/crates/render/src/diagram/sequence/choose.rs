@@ -18,12 +18,8 @@ use happens_before_sim::language::listed;
 const ROWS_MAX: usize = 200;
 /// How many rows a fold gives up at a time.
 const OPENED_MAX: usize = 30;
-/// How many rows of its causal past a failure with fewer than two steps opens on.
-const PAST_ROWS: usize = 7;
-/// How many of the latest entries are searched for those rows.
-const PAST_ENTRIES: usize = 200;
-/// The messages between two steps are shown if there are no more than this many.
-const HOPS_MAX: usize = 3;
+/// A fold takes nearly as much room as this many messages, so they get rows instead.
+const UNFOLDED_MAX: usize = 2;
 
 impl Transcript {
     /// The diagram that a query asks for.
@@ -52,12 +48,13 @@ impl Transcript {
             shown.extend(entries.filter(|&it| self.is_listed(&self.entries[it])));
         }
         others.retain(|_| pattern.is_none());
-        let builder = Builder { transcript: self, rows: Vec::new(), starts: Vec::new(), next: 0 };
+        let (rows, starts, is_searched) = (Vec::new(), Vec::new(), pattern.is_some());
+        let builder = Builder { transcript: self, rows, starts, next: 0, is_searched, is_focused };
         builder.build(&shown, steps, others)
     }
 
     /// The number of entries that begin before an event.
-    fn position(&self, event: EventId) -> usize {
+    pub(super) fn position(&self, event: EventId) -> usize {
         self.entries.partition_point(|it| it.event < event)
     }
 
@@ -83,7 +80,7 @@ impl Transcript {
     }
 
     /// Whether it is worth a row although it is no step.
-    fn is_listed(&self, entry: &Entry) -> bool {
+    pub(super) fn is_listed(&self, entry: &Entry) -> bool {
         match entry.kind {
             // The label of its message says it all.
             Kind::Request => entry.sent.iter().all(|&it| self.messages[it].text.is_empty()),
@@ -93,7 +90,7 @@ impl Transcript {
         }
     }
 
-    fn is_routine(&self, entry: &Entry) -> bool {
+    pub(super) fn is_routine(&self, entry: &Entry) -> bool {
         !entry.is_eventful() && entry.message.is_none_or(|it| self.messages[it].is_routine)
     }
 
@@ -108,81 +105,6 @@ impl Transcript {
         let mut shown: BTreeSet<usize> = (0..middle).rev().filter(is_wanted).take(room).collect();
         shown.extend(after().take(ROWS_MAX - shown.len()));
         shown
-    }
-
-    /// The entries without a number that join the steps to each other and to the violation.
-    fn context(&self, steps: &BTreeMap<usize, Step>) -> BTreeSet<usize> {
-        let last = self.causes.steps.last().and_then(|it| it.event).unwrap_or_default();
-        let (revealing, end) = (self.entry_of(last), self.position(last.saturating_add(1)));
-        // A check may fail at any timer.
-        let says_something =
-            |it: &usize| self.entries[*it].message.is_some() || self.entries[*it].is_eventful();
-        let mut shown = BTreeSet::from_iter(revealing.filter(says_something));
-        let earlier =
-            |it: &usize| self.entries[*it].cause.filter(|_| self.entries[*it].kind != Kind::Timer);
-        for index in steps.keys().copied().chain(revealing) {
-            let entry = &self.entries[index];
-            let chain: Vec<usize> =
-                core::iter::successors(earlier(&index), earlier).take(HOPS_MAX).collect();
-            let hops = chain.iter().position(|it| steps.contains_key(it)).unwrap_or(0);
-            shown.extend(&chain[..hops]);
-            if let Some(&request) = entry.operation.and_then(|it| self.requests.get(&it)) {
-                let first =
-                    self.entries[request].sent.first().and_then(|&it| self.messages[it].end);
-                shown.extend(first.or(Some(request)));
-            }
-            if entry.kind == Kind::Send {
-                shown.extend(entry.message.and_then(|it| self.messages[it].end));
-            }
-            let outages = self
-                .outages
-                .iter()
-                .filter(|it| self.entry_of(it.2) == Some(index) && entry.faults.len() == 1);
-            let is_told = |it: usize| {
-                let at = |it: usize| (self.entries[it].node, self.entries[it].time_us);
-                steps.keys().any(|&step| at(step) == at(it))
-            };
-            shown.extend(
-                outages.filter_map(|it| self.entry_of(it.3?)).take(1).filter(|&it| !is_told(it)),
-            );
-        }
-        shown.retain(|&it| it < end && self.is_listed(&self.entries[it]));
-        if steps.len() < 2 {
-            let operation = steps.keys().copied().find(|&it| self.entries[it].operation.is_some());
-            let last = revealing.or(operation);
-            let chain = core::iter::successors(last, earlier)
-                .filter(|&it| self.entries[it].message.is_some());
-            let chain: Vec<usize> = chain.take(PAST_ROWS).collect();
-            shown.extend(if chain.len() >= HOPS_MAX { chain } else { self.causal_past(last, end) });
-        }
-        shown
-    }
-
-    /// The latest entries that can have influenced one, or else the latest of all before `end`.
-    fn causal_past(&self, of: Option<usize>, end: usize) -> Vec<usize> {
-        let own = of.and_then(|it| self.entries[it].node);
-        let mut ends = alloc::vec![if own.is_some() { 0 } else { end }; self.names.len()];
-        own.into_iter().zip(of).for_each(|(node, index)| ends[usize::from(node)] = index + 1);
-        let (mut past, last) = (Vec::new(), of.map_or(end, |it| end.min(it + 1)));
-        for (index, entry) in
-            self.entries[..end].iter().enumerate().rev().skip(end - last).take(PAST_ENTRIES)
-        {
-            let is_in_past = entry.node.is_none_or(|node| index < ends[usize::from(node)]);
-            if is_in_past
-                && entry.kind == Kind::Receive
-                && let Some(message) = entry.message
-            {
-                let message = &self.messages[message];
-                let end = &mut ends[usize::from(message.from)];
-                *end = (message.start + 1).max(*end);
-            }
-            let is_news = !self.is_routine(entry);
-            past.extend(Some(index).filter(|_| is_in_past && is_news && self.is_listed(entry)));
-            if past.len() == PAST_ROWS {
-                break;
-            }
-        }
-        past
     }
 
     /// The row for some entries, unless none of them is worth one.
@@ -227,6 +149,10 @@ struct Builder<'a> {
     starts: Vec<usize>,
     /// The first entry that is in no row yet.
     next: usize,
+    /// Whether only the rows that a search has found are wanted.
+    is_searched: bool,
+    /// Whether it shows the steps of a violation.
+    is_focused: bool,
 }
 
 impl Builder<'_> {
@@ -240,10 +166,10 @@ impl Builder<'_> {
         let mut others = others.into_iter().peekable();
         for index in shown.iter().copied().chain([transcript.entries.len()]) {
             while let Some((position, row)) = others.next_if(|it| it.0 <= index) {
-                self.fold_until(position);
+                self.fold_until(position, shown);
                 self.push(row, self.next);
             }
-            self.fold_until(index);
+            self.fold_until(index, shown);
             if let Some(entry) = transcript.entries.get(index) {
                 let row = self.row(entry, steps.remove(&index), shown);
                 self.push(row, index + 1);
@@ -260,17 +186,35 @@ impl Builder<'_> {
     }
 
     fn push(&mut self, row: Row, next: usize) {
+        if let Some(last) = self.rows.last_mut().filter(|it| self.is_focused && it.is_like(&row)) {
+            last.repeats += 1;
+            last.is_filler &= row.is_filler;
+            self.next = next;
+            return;
+        }
         self.rows.push(row);
         self.starts.push(core::mem::replace(&mut self.next, next));
     }
 
-    fn fold_until(&mut self, end: usize) {
-        let is_last = end == self.transcript.entries.len() && self.next > 0;
+    fn fold_until(&mut self, end: usize, shown: &BTreeSet<usize>) {
+        let transcript = self.transcript;
+        let is_last = end == transcript.entries.len() && self.next > 0;
         let end = end.max(self.next);
-        match self.transcript.fold(self.next..end, self.rows.is_empty(), is_last) {
-            Some(row) => self.push(row, end),
-            None => self.next = end,
+        let is_counted = |it: &usize| {
+            let entry = &transcript.entries[*it];
+            transcript.is_listed(entry) && (entry.message.is_some() || entry.is_eventful())
+        };
+        let few: Vec<usize> = (self.next..end).filter(is_counted).take(UNFOLDED_MAX + 1).collect();
+        let is_whole = !self.rows.is_empty() || transcript.events.start == 0;
+        if few.len() <= UNFOLDED_MAX && is_whole && !self.is_searched {
+            for index in few {
+                let row = self.row(&transcript.entries[index], None, shown);
+                self.push(Row { is_filler: true, ..row }, index + 1);
+            }
+        } else if let Some(row) = transcript.fold(self.next..end, self.rows.is_empty(), is_last) {
+            self.push(row, end);
         }
+        self.next = end;
     }
 
     /// The row that has an entry, or else the one before it.
@@ -278,7 +222,7 @@ impl Builder<'_> {
         self.starts.partition_point(|&start| start <= entry).saturating_sub(1)
     }
 
-    fn row(&self, entry: &Entry, step: Option<Step>, shown: &BTreeSet<usize>) -> Row {
+    fn row(&self, entry: &Entry, mut step: Option<Step>, shown: &BTreeSet<usize>) -> Row {
         let transcript = self.transcript;
         let mut arrow = entry.message.map(|index| {
             let message = &transcript.messages[index];
@@ -314,9 +258,15 @@ impl Builder<'_> {
         });
         let end = entry.message.and_then(|it| transcript.messages[it].end);
         let ends_later = entry.kind == Kind::Send && end.is_some_and(|it| shown.contains(&it));
+        if let Some(step) = step.as_mut().filter(|_| !ends_later) {
+            step.repeats_arrow = transcript.only_names_message(&step.text, entry);
+        }
+        let departure = arrow.take_if(|_| ends_later);
         let own = match entry.kind {
-            _ if ends_later => arrow.take().map(|_| Chip::pending("sent")),
-            _ if !entry.notes.is_empty() => Some(Chip::outlined(entry.notes.join("; "))),
+            _ if ends_later => departure.as_ref().map(|_| Chip::pending("sent")),
+            _ if !entry.notes.is_empty() && !transcript.only_gets_reply(entry) => {
+                Some(Chip::outlined(entry.notes.join("; ")))
+            }
             _ if let Some(line) = entry.printed.lines().next() => {
                 Some(Chip::plain(format!("“{line}”")))
             }
@@ -330,9 +280,10 @@ impl Builder<'_> {
             time_us: entry.time_us,
             words: transcript.sentence(entry),
             arrow,
+            departure,
             chips: own.map(|chip| (entry.node, chip)).into_iter().chain(faults).collect(),
             step,
-            opens: None,
+            ..Row::default()
         }
     }
 

@@ -135,7 +135,7 @@ impl<'a> Layout<'a> {
         let (is_wide, lanes) = (width >= WIDE_MIN, sequence.lanes.len().max(1) as f64);
         let margin = if is_wide { 20.0 } else { 8.0 };
         let has_side = is_wide && sequence.rows.iter().any(|it| it.step.is_some());
-        let side = if has_side { (width * 0.38).min(460.0) } else { 0.0 };
+        let side = if has_side { (width * 0.32).min(420.0) } else { 0.0 };
         let left = margin + if is_wide { TIME_WIDTH } else { 0.0 };
         let pitch = ((width - left - side - margin) / lanes).clamp(PITCH.0, PITCH.1);
         let field = (left, left + pitch * lanes);
@@ -204,10 +204,13 @@ impl<'a> Layout<'a> {
         let words = row.step.as_ref().map_or_else(Words::default, |step| match step.is_violation {
             true => Words::default().with(Style::BOLD.coloured("hb-fb"), &step.text, room),
             false => {
-                Words::default().with(STEP, &step.text, room).with(Style::NOTE, &step.under, room)
+                let [first, second] = step.lines();
+                Words::default().with(STEP, first, room).with(Style::NOTE, second, room)
             }
         });
         let height = match words.size[1] {
+            // A step without words still has its number.
+            0.0 if !self.is_wide && row.step.is_some() => own_height + 2.0 * BADGE_RADIUS + 6.0,
             0.0 => own_height,
             lines if self.is_wide => own_height.max(lines + 12.0),
             lines => own_height + lines + 12.0,
@@ -257,9 +260,13 @@ impl<'a> Layout<'a> {
             rect(ink, "hb-paper hb-box hb-hair hb-fold", area, 10.0);
         }
         let labels: Vec<_> = rows()
-            .filter_map(|(row, placed)| self.draw_arrow(ink, row.arrow.as_ref()?, placed))
+            .filter_map(|(row, placed)| {
+                Some((row, self.draw_arrow(ink, row.arrow.as_ref()?, placed)?))
+            })
             .collect();
-        labels.into_iter().for_each(|(arrow, at)| self.draw_label(ink, arrow, at));
+        labels
+            .into_iter()
+            .for_each(|(row, (arrow, at))| self.draw_label(ink, arrow, &row.times(), at));
         rows().for_each(|(row, placed)| self.draw_row(ink, row, placed));
     }
 
@@ -298,16 +305,19 @@ impl<'a> Layout<'a> {
         Some((arrow, (label_x, top + LABEL)))
     }
 
-    fn draw_label(&self, ink: &mut Ink, arrow: &Arrow, (x, y): Point) {
+    fn draw_label(&self, ink: &mut Ink, arrow: &Arrow, times: &str, (x, y): Point) {
         let (style, room) =
-            (Style::MONO.coloured("hb-fl"), (self.field.1 - self.field.0).min(420.0));
+            (Style::MONO.coloured("hb-fl"), (self.field.1 - self.field.0).min(480.0));
         let fate = match arrow.end {
             End::Arrives => "",
             End::Lost => "lost",
             End::Open => "on its way",
         };
+        let is_in_label =
+            arrow.label.split(' ').any(|it| it == arrow.epoch_label.replace(' ', "="));
+        let epoch = if is_in_label { "" } else { &arrow.epoch_label };
         let tail: Vec<&str> =
-            [&*arrow.epoch_label, fate].into_iter().filter(|it| !it.is_empty()).collect();
+            [epoch, fate, times].into_iter().filter(|it| !it.is_empty()).collect();
         let (label, tail) = (shorten(style, &arrow.label, room), tail.join(", "));
         let fits = style.width(&label) + Style::FAINT.width(&tail) + 12.0 < room;
         let words =
@@ -342,7 +352,12 @@ impl<'a> Layout<'a> {
         let text_top = top + if self.is_wide { 8.0 } else { own_height + 4.0 };
         ink.pen.open("g", "hb-step").raw(" data-time=\"").int(row.time_us).raw("\">");
         let class = if self.is_wide { "hb-clear" } else { "hb-paper" };
-        rect(ink, class, [left - 4.0, text_top - 4.0, right, text_top + words.size[1] + 4.0], 8.0);
+        rect(
+            ink,
+            class,
+            [left - 4.0, text_top - 4.0, right, text_top + words.size[1].max(17.0) + 4.0],
+            8.0,
+        );
         step.draw_badge(ink, (left + BADGE_RADIUS, text_top + 8.5));
         words.draw(ink, [left + INDENT, text_top, right, 0.0], Anchor::Start, None);
         ink.pen.raw("</g>");

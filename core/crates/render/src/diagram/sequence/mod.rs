@@ -2,13 +2,16 @@
 //!
 //! A [`Transcript`] reads the run once, and has an entry for each step of the simulator. A [`Query`]
 //! chooses some of them as the rows of a [`Sequence`] and folds the rest, and
-//! [`Sequence::draw`] lays that out for a width.
+//! [`Sequence::draw`] lays that out for a width. [`Transcript::steps`] gives a violation's rows as text.
 
 mod choose;
+mod context;
 mod draw;
 mod find;
+mod labels;
 mod of_causes;
 pub(crate) mod strip;
+mod table;
 mod transcript;
 
 pub use draw::{Drawing, RowPlace};
@@ -30,6 +33,9 @@ use happens_before_sim::diagram::{CauseStep, Causes, Chip, instant_text};
 use happens_before_sim::language::shorten;
 
 const TITLE: &str = "How it happened";
+/// The last sentence of a step whose fault a replay has shown to be necessary.
+#[doc(hidden)]
+pub const NECESSARY: &str = "Without this, the violation does not happen.";
 const BADGE_RADIUS: f64 = 10.0;
 /// More steps than this can only come from a damaged file.
 const STEPS_MAX: usize = 40;
@@ -76,14 +82,20 @@ struct Row {
     words: String,
     /// The message that ends in this row.
     arrow: Option<Arrow>,
+    /// The message that begins in this row, if its arrow is drawn in a later one.
+    departure: Option<Arrow>,
     /// Each is on a node's lane, or else across all lanes.
     chips: Vec<(Option<u16>, Chip)>,
     step: Option<Step>,
     /// If the row stands for others, the events that opening it shows.
     opens: Option<Range<EventId>>,
+    /// Whether it is shown only because a fold would take as much room.
+    is_filler: bool,
+    /// How many equal rows after it are left out.
+    repeats: usize,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct Arrow {
     from: u16,
     to: u16,
@@ -108,6 +120,10 @@ enum End {
 struct Step {
     number: Option<usize>,
     is_violation: bool,
+    /// Whether the violation does not happen without it.
+    is_necessary: bool,
+    /// Whether its text says no more than the arrow in its row.
+    repeats_arrow: bool,
     text: String,
     under: String,
 }
@@ -128,7 +144,8 @@ fn steps_of(causes: &Causes) -> impl Iterator<Item = (Step, &CauseStep)> {
         let is_violation = number == all.len();
         let number = Some(number).filter(|_| !is_violation && all.len() > 2);
         let [text, under] = [&own.text, &own.under].map(|it| shorten(it, SENTENCES_MAX));
-        (Step { number, is_violation, text, under }, own)
+        let is_necessary = own.necessary_line.is_some();
+        (Step { number, is_violation, is_necessary, repeats_arrow: false, text, under }, own)
     })
 }
 
@@ -140,6 +157,16 @@ impl Step {
             None => "At".into(),
         };
         format!("{start} {}: {} {}", instant_text(time_us), self.text, self.under).trim_end().into()
+    }
+
+    /// The words beside its row: a first line, and a second that may be empty.
+    fn lines(&self) -> [&str; 2] {
+        if self.repeats_arrow { [&self.under, ""] } else { [&self.text, &self.under] }
+    }
+
+    /// Those words on one line, without saying that it is necessary.
+    fn brief(&self) -> String {
+        self.lines().join(" ").trim().trim_end_matches(NECESSARY).trim_end().into()
     }
 
     /// Its number in a disc. The violation has a cross instead, so that it does not rely on colour.
@@ -187,10 +214,30 @@ fn shifted(pen: &mut Pen, top: f64, markup: &str) {
 }
 
 impl Row {
+    /// Whether both are the same message, and nothing else.
+    fn is_like(&self, other: &Row) -> bool {
+        self.arrow.is_some()
+            && (&self.arrow, &self.chips) == (&other.arrow, &other.chips)
+            && self.step.is_none()
+            && other.step.is_none()
+    }
+
+    /// Such as "3 times". It is empty for a row that happens once.
+    fn times(&self) -> String {
+        if self.repeats > 0 { format!("{} times", self.repeats + 1) } else { String::new() }
+    }
+
     fn sentence(&self) -> String {
         match &self.step {
+            // The arrow's own words have the fields of its message.
+            Some(step) if step.repeats_arrow => {
+                Step { text: self.words.clone(), ..step.clone() }.sentence(self.time_us)
+            }
             Some(step) => step.sentence(self.time_us),
             None if self.opens.is_some() => format!("{}.", self.words),
+            None if self.repeats > 0 => {
+                format!("From {}, {}: {}", instant_text(self.time_us), self.times(), self.words)
+            }
             None => format!("At {}: {}", instant_text(self.time_us), self.words),
         }
     }

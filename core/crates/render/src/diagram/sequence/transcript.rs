@@ -1,6 +1,7 @@
 //! Reads a run into entries: one for each step of the simulator that a reader may want to see.
 
 use super::End;
+use super::labels::{Envelope, labels};
 use crate::declare::{Declaration, Symbol};
 use crate::process::NodeId;
 use crate::spacetime::number_of;
@@ -11,11 +12,11 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 use happens_before_sim::diagram::{Causes, instant_text, message_type};
-use happens_before_sim::language::shorten;
 
 /// A transcript has no more than this many of a run's latest events.
 const EVENTS_MAX: u32 = 200_000;
-const LABEL_MAX: usize = 60;
+/// How the note on an answer begins.
+const GETS: &str = "gets ";
 const NO_ENTRY: u32 = u32::MAX;
 
 /// A run or a recording up to its cursor, as the sequence view reads it.
@@ -149,7 +150,19 @@ impl Transcript {
             let owner = source.event(id).and_then(|event| reader.read(id, &event));
             reader.transcript.owners.push(owner.map_or(NO_ENTRY, |it| it as u32));
         }
+        reader.transcript.label_bodies();
         reader.transcript
+    }
+
+    /// Labels the messages that have a body, which takes all of them.
+    fn label_bodies(&mut self) {
+        let envelopes: Vec<Envelope> = (self.messages.iter())
+            .filter(|it| !it.text.is_empty())
+            .map(|it| Envelope { text: &it.text, ends: [it.from, it.to].map(|it| self.name(it)) })
+            .collect();
+        let labels = labels(&envelopes);
+        let messages = self.messages.iter_mut().filter(|it| !it.text.is_empty());
+        messages.zip(labels).for_each(|(message, label)| message.label = label);
     }
 
     /// The events that it has read.
@@ -199,17 +212,35 @@ impl Transcript {
         self.names.get(usize::from(node)).map_or("?", String::as_str)
     }
 
+    /// Whether a step's text says only what became of its entry's message, whatever it calls that.
+    pub(super) fn only_names_message(&self, text: &str, entry: &Entry) -> bool {
+        let label = text.split_once('“').and_then(|it| it.1.rsplit_once('”')).map(|it| it.0);
+        let message = entry.message.map(|it| &self.messages[it]);
+        message.zip(label).is_some_and(|(it, label)| self.fate(it, label, entry.end()) == text)
+    }
+
+    /// Whether all that a client does is to get the answer that the arrow shows.
+    pub(super) fn only_gets_reply(&self, entry: &Entry) -> bool {
+        let [note] = &entry.notes[..] else { return false };
+        let message = entry.message.map(|it| &self.messages[it]);
+        let is_shown =
+            |(answer, it): (&str, &Message)| !it.text.is_empty() || it.label.contains(answer);
+        note.strip_prefix(GETS).zip(message).is_some_and(is_shown)
+    }
+
+    fn fate(&self, message: &Message, label: &str, end: End) -> String {
+        let (from, to) = (self.name(message.from), self.name(message.to));
+        match end {
+            End::Arrives => format!("{to} receives “{label}” from {from}."),
+            End::Lost => format!("{from}'s “{label}” to {to} is lost."),
+            End::Open => format!("{from} sends “{label}” to {to}."),
+        }
+    }
+
     pub(super) fn sentence(&self, entry: &Entry) -> String {
         let node = entry.node.map_or("", |node| self.name(node));
         let first = match (entry.message.map(|it| &self.messages[it]), entry.kind) {
-            (Some(Message { from, to, label, .. }), _) => {
-                let (from, to) = (self.name(*from), self.name(*to));
-                Some(match entry.end() {
-                    End::Arrives => format!("{to} receives “{label}” from {from}."),
-                    End::Lost => format!("{from}'s “{label}” to {to} is lost."),
-                    End::Open => format!("{from} sends “{label}” to {to}."),
-                })
-            }
+            (Some(message), _) => Some(self.fate(message, &message.label, entry.end())),
             (None, Kind::Timer) => Some(format!("A timer fires at {node}.")),
             (None, Kind::Durable) => Some(format!("The disk of {node} has synced.")),
             _ => None,
@@ -224,7 +255,7 @@ struct Reader<'a> {
     labels: BTreeMap<EventId, String>,
     /// The event that sends each of the transcript's messages.
     sends: Vec<EventId>,
-    /// The latest message with each sender, receiver and label.
+    /// The latest message with each sender, receiver and type.
     latest: BTreeMap<(u16, u16, String), usize>,
     /// Each node's state and epoch.
     faces: BTreeMap<u16, (u8, u32)>,
@@ -295,7 +326,7 @@ impl Reader<'_> {
                         (request.into(), format!("{name} sends “{request}”."))
                     }
                     Kind::Answer => {
-                        (format!("gets {answer}"), format!("Its “{request}” returns “{answer}”."))
+                        (format!("{GETS}{answer}"), format!("Its “{request}” returns “{answer}”."))
                     }
                     _ => ("gives up".into(), format!("{name} gives up on “{request}”.")),
                 };
@@ -362,11 +393,9 @@ impl Reader<'_> {
         let (declaration, text) = (self.source.declaration(), self.source.text(id));
         let kind = declaration.messages.get(usize::from(event.sub));
         let (from, to, index) = (event.node.0, event.peer.0, self.transcript.messages.len());
-        let sender = &self.transcript.entries[start];
-        let label = match sender.notes.first() {
-            Some(request) if sender.kind == Kind::Request && !text.is_empty() => request.clone(),
-            _ if !text.is_empty() => label_of(text),
-            _ => self.labels.remove(&id).unwrap_or(kind.map_or("message", |it| it.label).into()),
+        let label = match text {
+            "" => self.labels.remove(&id).unwrap_or(kind.map_or("message", |it| it.label).into()),
+            text => message_type(text),
         };
         // In users' own code, a heartbeat is a message between servers that repeats the last one.
         let is_repeat = !text.is_empty()
@@ -449,21 +478,6 @@ impl Reader<'_> {
         let latest = self.transcript.outages.iter_mut().rfind(|it| Some(it.0) == node);
         latest.filter(|it| it.3.is_none()).map(|it| it.3 = Some(id)).is_some()
     }
-}
-
-/// A message's type, with its key and its value if it is a flat JSON object.
-fn label_of(text: &str) -> String {
-    let is_flat = text.starts_with('{') && !text[1..].contains(['{', '[']);
-    let field =
-        |name: &str| content(text).filter(|_| is_flat).find_map(|it| it.trim().strip_prefix(name));
-    let label = match (field("\"key\":"), field("\"value\":")) {
-        (Some(key), Some(value)) => {
-            format!("{} {} = {}", message_type(text), key.trim(), value.trim())
-        }
-        (Some(one), None) | (None, Some(one)) => format!("{} {}", message_type(text), one.trim()),
-        (None, None) => message_type(text),
-    };
-    shorten(&label, LABEL_MAX)
 }
 
 /// The pieces of a message's text, without the numbers by which replies are matched to requests.

@@ -13,6 +13,8 @@ use crate::process::{Effect, NodeId, RequestId};
 use crate::world::{HistoryStatus, Kernel};
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before_consistency::linear::doubled_append;
 
 /// Steps that one search for a linearization may take while a run is played.
 const SEARCH_BUDGET: u64 = 200_000;
@@ -115,10 +117,10 @@ impl<M: Machine> LinearizabilityChecker<M> {
         if verdict != Verdict::Violated {
             return;
         }
-        let conflict = conflict::<M>(operations, commands, answers, index).map(|other| {
-            let answer = answers.get(other).and_then(Option::as_ref);
-            let edit = commands.get(other).and_then(|command| M::edit(command, answer));
-            Conflict { index: other, is_read: matches!(edit, Some(Edit::Reads(_))) }
+        let conflict = doubled(clients, index).or_else(|| {
+            let other = conflict::<M>(operations, commands, answers, index)?;
+            let is_read = matches!(edit_of(clients, other), Some(Edit::Reads(_)));
+            Some(Conflict { index: other, role: if is_read { Role::Read } else { Role::Write } })
         });
         let other = conflict.as_ref().and_then(|it| operations.get(it.index));
         if let Some((statement, own)) =
@@ -158,7 +160,38 @@ impl<M: Machine> LinearizabilityChecker<M> {
 /// The operation that rules an answer out.
 struct Conflict {
     index: usize,
-    is_read: bool,
+    role: Role,
+}
+
+enum Role {
+    Read,
+    Write,
+    /// An append that the answer has more than once.
+    Doubled,
+}
+
+fn edit_of<M: Machine>(clients: &Clients<M>, index: usize) -> Option<Edit<'_>> {
+    M::edit(clients.commands.get(index)?, clients.answers.get(index).and_then(Option::as_ref))
+}
+
+/// The append that took effect more than once, if the read at `index` shows one.
+fn doubled<M: Machine>(clients: &Clients<M>, index: usize) -> Option<Conflict> {
+    let Some(Edit::Reads(Some(value))) = edit_of(clients, index) else { return None };
+    let machine = M::default();
+    let key = machine.part(clients.commands.get(index)?);
+    let (mut written, mut pieces, mut appends) = (Vec::new(), Vec::new(), Vec::new());
+    for (other, _) in clients.commands.iter().enumerate().filter(|it| machine.part(it.1) == key) {
+        match edit_of(clients, other) {
+            Some(Edit::Writes(value) | Edit::Swaps(_, value)) => written.push(value),
+            Some(Edit::Appends(piece)) => {
+                pieces.push(piece);
+                appends.push(other);
+            }
+            _ => {}
+        }
+    }
+    let index = appends[doubled_append(value, &written, &pieces)?];
+    Some(Conflict { index, role: Role::Doubled })
 }
 
 /// Names the client whose answer is impossible, and the operation that rules it out.
@@ -177,11 +210,10 @@ fn describe(
     let (request, answer) = quote(index)?;
     let ending = match conflict {
         None => "which no order of operations explains".into(),
-        Some(conflict) => match quote(conflict.index)? {
-            (other, its_answer) if conflict.is_read => {
-                format!("but {other} returned “{its_answer}”")
-            }
-            (other, _) => format!("despite {other}"),
+        Some(conflict) => match (quote(conflict.index)?, conflict.role) {
+            ((other, its_answer), Role::Read) => format!("but {other} returned “{its_answer}”"),
+            ((other, _), Role::Write) => format!("despite {other}"),
+            ((other, _), Role::Doubled) => format!("so {other} took effect twice"),
         },
     };
     Some(format!("{request} returned “{answer}”, {ending}."))

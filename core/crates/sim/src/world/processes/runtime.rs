@@ -85,8 +85,13 @@ impl Runtime {
     pub fn halt(&mut self, kernel: &mut Kernel, id: NodeId, failure: Failure) {
         self.report_violations(kernel);
         kernel.node_mut(id).halted = true;
+        let (is_panic, name) = (matches!(failure, Failure::Panic(_)), kernel.node(id).name);
         let what = failure.describe();
-        let statement = format!("An assumption of the protocol is broken: {what}.");
+        let statement = match what.strip_prefix("it panicked") {
+            _ if !is_panic => format!("An assumption of the protocol is broken: {what}."),
+            Some(rest) => format!("{name} panicked{rest}."),
+            None => format!("{name} panicked: {what}."),
+        };
         kernel.found.push(Finding::new(self.declaration.assertions(), id, statement).value(what));
     }
 }

@@ -1,0 +1,153 @@
+//! Writes the steps of a violation as a short table of text, for a terminal.
+
+use super::{Arrow, End, NECESSARY, Query, Row, Sequence, Step, Transcript};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before_sim::diagram::instant_text;
+use happens_before_sim::language::shorten;
+
+/// A table with more lines than this leaves out some of those that are no steps.
+const LINES_MAX: usize = 24;
+/// The column of labels is no wider than this. A longer label pushes its own note aside.
+const LABEL_WIDTH_MAX: usize = 44;
+const NOTE_MAX: usize = 200;
+
+struct Line<'a> {
+    row: &'a Row,
+    /// The node at which it happens, or the sender.
+    node: &'a str,
+    receivers: Vec<&'a str>,
+    label: String,
+    note: String,
+}
+
+impl Transcript {
+    /// The rows of the sequence view that led to the violation, as lines of text in columns. There
+    /// are none without a violation, or if nothing is known to have led to it.
+    pub fn steps(&self) -> Vec<String> {
+        if self.causes.is_empty() {
+            return Vec::new();
+        }
+        let sequence = self.sequence(&Query::default());
+        // The chips of a built-in protocol are words that need its picture.
+        let mut lines = sequence.lines(self.messages.iter().any(|it| !it.text.is_empty()));
+        let left_out = sequence.abridge(&mut lines);
+        let mut table = columns(&lines);
+        let has_mark =
+            lines.iter().any(|it| it.row.step.as_ref().is_some_and(|it| it.is_necessary));
+        let notes = [
+            has_mark.then(|| format!("* {NECESSARY}")),
+            Some(self.causes.remark.clone()).filter(|it| !it.is_empty()),
+            (left_out > 0).then(|| format!("The whole sequence has {left_out} more rows.")),
+        ];
+        let notes: Vec<String> = notes.into_iter().flatten().collect();
+        if !table.is_empty() && !notes.is_empty() {
+            table.extend([String::new(), notes.join(" ")]);
+        }
+        table
+    }
+}
+
+impl Sequence {
+    fn name(&self, node: u16) -> &str {
+        self.lanes.iter().find(|it| it.node == node).map_or("", |it| &it.name)
+    }
+
+    fn lines(&self, has_chips: bool) -> Vec<Line<'_>> {
+        let is_violation = |row: &Row| row.step.as_ref().is_some_and(|it| it.is_violation);
+        let mut lines: Vec<Line> = Vec::new();
+        for row in self.rows.iter().take_while(|it| !is_violation(it)) {
+            if row.opens.is_some() || row.is_filler {
+                continue;
+            }
+            let line = self.line(row, has_chips);
+            // One line stands for a message that goes to several nodes.
+            match lines.last_mut() {
+                Some(last)
+                    if !line.receivers.is_empty()
+                        && (last.node, &last.label, &last.note)
+                            == (line.node, &line.label, &line.note)
+                        && !last.receivers.contains(&line.receivers[0]) =>
+                {
+                    last.receivers.extend(line.receivers);
+                }
+                _ => lines.push(line),
+            }
+        }
+        lines
+    }
+
+    fn line<'a>(&'a self, row: &'a Row, has_chips: bool) -> Line<'a> {
+        let said = row.step.as_ref().map(Step::brief).filter(|it| !it.is_empty());
+        let mark = if row.step.as_ref().is_some_and(|it| it.is_necessary) { " *" } else { "" };
+        let marked = |note: &str| format!("{}{mark}", shorten(note, NOTE_MAX)).trim_start().into();
+        let Some(Arrow { from, to, label, end, .. }) =
+            row.arrow.as_ref().or(row.departure.as_ref())
+        else {
+            let note = marked(said.as_ref().unwrap_or(&row.words));
+            return Line { row, node: "", receivers: Vec::new(), label: String::new(), note };
+        };
+        let (node, receiver) = (self.name(*from), self.name(*to));
+        let chips = row.chips.iter().map(|it| &*it.1.text).filter(|it| has_chips && !it.is_empty());
+        let note = said.unwrap_or_else(|| chips.collect::<Vec<_>>().join("; "));
+        let note = match end {
+            _ if row.step.as_ref().is_some_and(|it| !it.repeats_arrow) => {
+                without_subject(&note, node, receiver).into()
+            }
+            End::Arrives if note.is_empty() => note,
+            End::Arrives => format!("{receiver}: {note}"),
+            End::Lost => format!("is lost. {note}"),
+            End::Open => format!("is on its way. {note}"),
+        };
+        let label =
+            if row.repeats > 0 { format!("{label} ({})", row.times()) } else { label.clone() };
+        Line { row, node, receivers: alloc::vec![receiver], label, note: marked(note.trim_end()) }
+    }
+
+    /// Removes lines that are no steps until the rest fit, and returns their number. A client's
+    /// request goes first, because the step with its reply names it.
+    fn abridge(&self, lines: &mut Vec<Line>) -> usize {
+        let is_client =
+            |name: &str| self.lanes.iter().any(|it| it.name == name && it.note == "client");
+        let all = lines.len();
+        for only_requests in [true, false] {
+            let mut excess = lines.len().saturating_sub(LINES_MAX);
+            lines.retain(|it| {
+                let goes =
+                    excess > 0 && it.row.step.is_none() && (!only_requests || is_client(it.node));
+                excess -= usize::from(goes);
+                !goes
+            });
+        }
+        all - lines.len()
+    }
+}
+
+/// A sentence such as "n1's “vote” to n2 is delayed." without the message, which has its own columns.
+fn without_subject<'a>(sentence: &'a str, from: &str, to: &str) -> &'a str {
+    let rest = sentence.strip_prefix(&format!("{from}'s “"));
+    rest.and_then(|it| it.split_once(&format!("” to {to} "))).map_or(sentence, |it| it.1)
+}
+
+fn columns(lines: &[Line]) -> Vec<String> {
+    let ends = |it: &Line| match it.receivers.is_empty() {
+        true => String::new(),
+        false => format!("{} -> {}", it.node, it.receivers.join(", ")),
+    };
+    let width = |of: &dyn Fn(&Line) -> String| {
+        lines.iter().map(|it| of(it).chars().count()).max().unwrap_or(0)
+    };
+    let (times, nodes) = (width(&|it| instant_text(it.row.time_us)), width(&ends));
+    let labels = width(&|it| it.label.clone()).min(LABEL_WIDTH_MAX);
+    let text = |it: &Line| {
+        let (time, Line { label, note, .. }) = (instant_text(it.row.time_us), it);
+        let text = match it.receivers.is_empty() {
+            true => format!("{time:>times$}  {note}"),
+            false => format!("{time:>times$}  {:<nodes$}  {label:<labels$}  {note}", ends(it)),
+        };
+        // Users' text must not move a terminal's cursor.
+        text.trim_end().replace(char::is_control, " ")
+    };
+    lines.iter().map(text).collect()
+}

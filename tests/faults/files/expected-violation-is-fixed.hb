@@ -1,0 +1,3 @@
+protocol raft
+expect violated one leader per term
+end 1s
