@@ -8,8 +8,7 @@ use std::process::Command;
 fn a_run_prints_its_captions_and_its_verdicts() {
     let said = call(&["run", "-"], GOOD);
     assert_eq!(said.code, HOLDS, "{}", said.err);
-    for part in ["Good\nraft, 3 nodes, seed 7\n", "leads.”", "“In term 1.”", "> crash leader (n"]
-    {
+    for part in ["Good\nraft, 3 nodes, seed 7\n", "leads.”", "“In term 1.”", "n2 crashes."] {
         assert!(said.out.contains(part), "{part} in {}", said.out);
     }
     assert_eq!(call(&["play", "-"], GOOD).out, said.out, "as everybody says");
@@ -29,7 +28,7 @@ fn a_run_prints_client_replies_and_membership_changes() {
     let text = "protocol raft\nnodes 4\nset members 3\nclient c1\nat 10ms timeout n1\n\
                 at 300ms c1 put x 7\nat 600ms c1 get x\nat 900ms tell n1 add n4\nend 2s\n";
     let said = call(&["run", "-"], text);
-    for part in ["c1: get x -> 7\n", "n1: appends the configuration n1 n2 n3 n4\n"] {
+    for part in ["c1's “get x” returns “7”.\n", "n1 appends a new configuration"] {
         assert!(said.out.contains(part), "{part} in {}{}", said.out, said.err);
     }
     let json = call(&["run", "-", "--json"], text).out;
@@ -58,11 +57,12 @@ fn a_run_reports_its_measurements() {
 }
 
 #[test]
-fn the_role_changes_of_a_large_cluster_are_summarised() {
+fn the_story_of_a_large_cluster_or_a_long_run_is_short() {
     let town = "protocol gossip\nnodes 200\nseed 1\nclient c1\nat 30ms c1 tell x 1\nend 2s\n";
     let said = call(&["run", "-"], town);
     assert!(said.out.lines().count() < 40, "{}", said.out);
-    assert!(said.out.contains("  ... and 190 more role changes\n"), "{}", said.out);
+    let said = call(&["run", "-"], "protocol mutex\nchaos intensity=10\nend 30s\n");
+    assert!(said.out.lines().count() < 60 && said.out.contains(" more lines\n"), "{}", said.out);
 }
 
 #[test]

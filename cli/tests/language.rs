@@ -118,10 +118,10 @@ fn test_reads_standard_input() {
 fn run_says_why_a_server_exits() {
     let wal = "protocol wal\nnodes 1\nclient c1 every 100ms put x\nend 2s\n";
     let failed = format!("{wal}at 500ms disk n1 fails for 200ms\nwhen exit: restart n1");
-    assert_says("run -", &failed, HOLDS, "n1 exits: a sync");
+    assert_says("run -", &failed, HOLDS, "n1 shuts itself down. Its reason: a sync");
     let corrupt = "protocol wal\nnodes 1\nclient c1 every 100ms put x\nat 380ms disk n1 corrupts 1\n\
                    at 390ms kill n1\nat 400ms restart n1\nend 1s";
-    assert_says("run -", corrupt, HOLDS, "n1 refuses to start: ");
+    assert_says("run -", corrupt, HOLDS, "n1 refuses to start. Its reason: ");
     assert_says("run - --json", corrupt, HOLDS, "\"kind\": \"exit\"");
 }
 

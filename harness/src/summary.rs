@@ -113,6 +113,7 @@ mod tests {
         let tally_of = |holds, unknown, not_judged| {
             let (mut tally, mut counts) = (Tally::default(), CheckCounts::default());
             (counts.holds, counts.unknown, counts.not_judged) = (holds, unknown, not_judged);
+            tally.runs = counts.runs();
             tally.add_check("One copy", &counts);
             tally
         };

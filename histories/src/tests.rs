@@ -501,9 +501,11 @@ fn a_possible_initial_value_is_suggested() {
     assert_eq!(found(&again, Format::Edn).explanation, [hint]);
     let swapped = edn(&[(0, "cas", "[7 [0 1]]", "[7 [0 1]]")]);
     assert_eq!(found(&swapped, Format::Edn).explanation, [hint]);
-    // There is no hint if a failed write had the value, or if the read came after a write.
+    // It is no initial value if a failed write had it, or if the read came after a write.
     let aborted = edn(&[(0, "write", "0", "fail")]) + &text;
-    assert_eq!(found(&aborted, Format::Edn).explanation, [""; 0]);
+    let Report { reason, explanation, .. } = found(&aborted, Format::Edn);
+    assert!(reason.contains("is recorded as failed (line 2)"), "{reason}");
+    assert!(matches!(&explanation[..], [only] if only.contains(":info")), "{explanation:?}");
     let late = edn(&[(0, "write", "1", "1"), (0, "read", "nil", "0")]);
     assert_eq!(found(&late, Format::Edn).explanation, [""; 0]);
 }

@@ -72,7 +72,7 @@ async function measure(bug, efforts) {
     const report = await search(bug, runs);
     if (report === undefined) continue;
     const [, seed] = /HAPPENS_BEFORE_SEED=(\S+)/.exec(report) ?? [];
-    return { effort, seed, violation: /^.*: violated.*\n.*/m.exec(report)?.[0] };
+    return { effort, seed, violation: /^(?:.*: violated|\w+ panicked).*\n.*/m.exec(report)?.[0] };
   }
   return { effort: "missed", seed: "-", violation: "" };
 }

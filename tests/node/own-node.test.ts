@@ -53,10 +53,10 @@ test("a run that was rewound and changed equals a fresh run of its scenario", as
   expect(fresh.digest).toBe(digest);
 });
 
-test("an exception names the scenario's line, and an endless loop ends its node", async () => {
+test("an exception names the program's line, and an endless loop ends its node", async () => {
   const throwing = await Run.from(scenario("nodes 1", "let a;\na.b;"));
   throwing.advance();
-  expect(throwing.violation?.statement).toMatch(/^At line 5, n0 stopped: .*TypeError/);
+  expect(throwing.violation?.statement).toMatch(/^At line 2, n0 stopped: .*TypeError/);
   const looping = await Run.from(scenario("nodes 1", "for (;;);"));
   looping.advance();
   expect(looping.violation?.statement).toContain("n0 stopped");

@@ -60,7 +60,7 @@ fn a_mistake_gets_a_diagnosis() {
         ("chatty", "n0 printed “hello”, which is not a JSON object"),
         ("astray", "n0 sent a message whose “dest” is “n9”, which is not a node"),
         ("terse", "which needs a list in “messages”."),
-        ("throw\n|", "At line 10, n0 stopped: TypeError: oops."),
+        ("throw\n|", "At line 2, n0 stopped: TypeError: oops."),
     ] {
         let found = violations(&mut run(&scenario("broadcast", 1, "", program)));
         assert!(found[0].contains(expected), "{found:?}");

@@ -75,15 +75,26 @@ impl Run {
         use TraceEventKind::{Answer, Exit, GiveUp, Line};
         let mut story = self.beats().0;
         story.retain(|beat| beat.line > 0);
-        // A caption stands for the protocol's events at its instant, but need not say what the
-        // scenario has done or what a client has got.
-        let is_news = |beat: &&Beat| {
-            let kind = self.event(beat.event).filter(|_| beat.event > 0).map(|it| it.what);
-            matches!(kind, Some(Line | Answer | GiveUp | Exit))
-                || story.binary_search_by_key(&beat.time, |it| it.time).is_err()
-        };
         let mut narrator = Narrator::new(self, 0);
-        let narrated: Vec<Beat> = narrator.beats(self).skip(1).filter(is_news).cloned().collect();
+        narrator.captions_max = usize::MAX;
+        let told = |beat: &Beat| {
+            let kind = self.event(beat.event).filter(|_| beat.event > 0).map(|it| it.what);
+            match kind {
+                // Nothing else gives the reason.
+                Some(Exit) => {
+                    let text = format!("{} {}", beat.text, beat.under).trim_end().into();
+                    Some(Beat { text, under: String::new(), ..beat.clone() })
+                }
+                // A caption stands for the protocol's events at its instant, but need not say what
+                // the scenario has done or what a client has got.
+                Some(Line | Answer | GiveUp) => Some(beat.clone()),
+                _ => story
+                    .binary_search_by_key(&beat.time, |it| it.time)
+                    .is_err()
+                    .then(|| beat.clone()),
+            }
+        };
+        let narrated: Vec<Beat> = narrator.beats(self).skip(1).filter_map(told).collect();
         let mut ordered: Vec<(usize, Beat)> =
             narrated.into_iter().chain(story).enumerate().collect();
         ordered.order_by_key(|(index, beat)| (beat.time, beat.event, *index));

@@ -47,6 +47,8 @@ pub(super) struct Narrator {
     beats: Vec<(u32, Beat)>,
     /// Nothing before this time gets a caption, or counts as having been narrated.
     pub from_us: u64,
+    /// The captions stop after this many.
+    pub captions_max: usize,
     /// The number of events that have been read.
     scanned: u32,
     narrated: Vec<Topic>,
@@ -85,6 +87,7 @@ impl Narrator {
             names: run.display_names().into(),
             beats: Vec::new(),
             from_us,
+            captions_max: CAPTIONS_MAX,
             scanned: 0,
             narrated: Vec::new(),
             request_episodes: 0,
@@ -125,7 +128,7 @@ impl Narrator {
     }
 
     fn is_full(&self) -> bool {
-        self.beats.len() > CAPTIONS_MAX
+        self.beats.len() > self.captions_max
     }
 
     fn say(&mut self, time: u64, event: Option<u32>, (text, under): Sentences) {
@@ -133,10 +136,9 @@ impl Narrator {
             return;
         }
         let (text, under) = match self.beats.len() {
-            CAPTIONS_MAX => (
-                "The run goes on.".into(),
-                format!("Captions stop after the first {CAPTIONS_MAX}."),
-            ),
+            count if count == self.captions_max => {
+                ("The run goes on.".into(), format!("Captions stop after the first {count}."))
+            }
             _ => self.roles.apply((text, under)),
         };
         self.updates.note_caption(time);

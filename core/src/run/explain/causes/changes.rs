@@ -1,5 +1,6 @@
 //! Says what a step changed in a node that has no captions, such as a library under the harness.
 
+use crate::diagram::message_fields;
 use crate::language::{listed, shorten};
 use crate::run::{FieldChange, Run};
 use crate::world::{EventId, TraceEvent, TraceEventKind as Kind};
@@ -65,11 +66,47 @@ pub(super) fn unsynced(run: &Run, id: EventId) -> String {
     }
 }
 
-/// Of long values, it keeps the pieces between their commas that differ.
+/// The inner fields of a long value that differ, such as "pending.3.acks: 1 → 2" or "pending loses 3".
+fn inner_changes(name: &str, before: &str, after: &str) -> Vec<String> {
+    let [old, new] = [before, after].map(message_fields);
+    let mut parts: Vec<String> = Vec::new();
+    for (path, value) in &new {
+        let was = old.iter().find(|it| it.0 == *path && it.1 != *value && !path.is_empty());
+        let [was, value] = [was.map_or("", |it| it.1), value].map(|it| shorten(it, VALUE_MAX));
+        parts.extend((!was.is_empty()).then(|| format!("{name}.{path}: {was} → {value}")));
+    }
+    let key_of = |path: &str| String::from(path.split('.').next().unwrap_or_default());
+    for (own, other, verb) in [(&new, &old, "gains"), (&old, &new, "loses")] {
+        let is_own = |path: &str| other.iter().all(|it| key_of(&it.0) != key_of(path));
+        let mut entries: Vec<String> = own
+            .iter()
+            .filter(|it| is_own(&it.0))
+            .map(|(path, value)| match key_of(path) {
+                key if key == *path => format!("{key}: {}", shorten(value, VALUE_MAX)),
+                key => format!("the entry {key}"),
+            })
+            .collect();
+        entries.dedup();
+        let entries = shorten(&entries.join(", "), 2 * VALUE_MAX);
+        parts.extend((!entries.is_empty()).then(|| format!("{name} {verb} {entries}")));
+    }
+    parts.truncate(FIELDS_MAX);
+    parts
+}
+
+/// Of long values, it keeps the inner fields that differ, or else the pieces between their commas.
 fn part(FieldChange { name, before, after }: &FieldChange) -> String {
     let [before, after] = [before, after].map(|it| it.as_deref().unwrap_or("nothing"));
     if before.len().max(after.len()) <= VALUE_MAX {
         return format!("{name}: {before} → {after}");
+    }
+    let is_record = |value: &str| value.ends_with('}') && (value.contains(": ") || value == "{}");
+    let inner = match is_record(before) && is_record(after) {
+        true => inner_changes(name, before, after),
+        false => Vec::new(),
+    };
+    if !inner.is_empty() {
+        return inner.join("; ");
     }
     let [old, new] = [before, after].map(|it| it.split(',').collect::<Vec<_>>());
     let differing = |own: &[&str], other: &[&str]| {
@@ -77,4 +114,21 @@ fn part(FieldChange { name, before, after }: &FieldChange) -> String {
         shorten(pieces.join(",").trim(), VALUE_MAX)
     };
     format!("{name}: …{} → …{}", differing(&old, &new), differing(&new, &old))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{FieldChange, part};
+
+    #[test]
+    fn a_long_value_is_told_by_its_inner_fields() {
+        let of = |before: &str, after: &str| {
+            let [before, after] = [before, after].map(|it| Some(it.into()));
+            part(&FieldChange { name: "open".into(), before, after })
+        };
+        let old = "{ 3: Pending { key: \"x\", heard: [NodeId(0)], age: 2 } }";
+        assert_eq!(of(old, "{}"), "open loses the entry 3");
+        assert_eq!(of(old, &old.replace("age: 2", "age: 3")), "open.3.age: 2 → 3");
+        assert_eq!(of("1", "2"), "open: 1 → 2");
+    }
 }

@@ -82,6 +82,11 @@ pub(super) fn choose<'a>(
     revealing.filter(|&id| chooser.is_telling(id)).into_iter().for_each(|id| chooser.add(id));
     let rival = failure.revealing.and_then(|id| chooser.fields.rival_of(id));
     rival.into_iter().for_each(|id| chooser.add(id));
+    // Where two nodes reach the same state, the cause is usually in those that have let them.
+    for id in rival.into_iter().flat_map(|it| failure.revealing.into_iter().chain([it])) {
+        let receipt = run.trace.get(id).filter(|it| it.what == Kind::Receive);
+        receipt.into_iter().for_each(|it| chooser.add_if_it_changes(run.start_of_step(it.cause)));
+    }
     chooser.add_faults();
     if let Some((id, node)) = chooser.last_stop() {
         chooser.add_outage(id, node, past, !operations.is_empty());

@@ -4,6 +4,7 @@
 use super::Failure;
 use super::messages::Operations;
 use crate::diagram::message_fields;
+use crate::process::NodeId;
 use crate::run::Run;
 use crate::run::narration::Phrases;
 use crate::world::jobs::Operations as _;
@@ -22,37 +23,52 @@ pub(super) fn steps(
     operations: &Operations,
     phrases: &Phrases,
 ) -> Vec<(EventId, String)> {
-    let Some(Missing { value, since, read }) = Missing::of(run, operations) else {
+    let Some(Missing { value, arrival, read }) = Missing::of(run, operations) else {
         return Vec::new();
     };
-    let is_server =
-        |it: &TraceEvent| ![it.node, it.peer].iter().any(|it| run.world().kernel.is_client(*it));
-    let is_carrier = |(_, it): &(EventId, TraceEvent)| {
-        matches!(it.what, Kind::Receive | Kind::Lost)
-            && is_server(it)
-            && run.text_of(it.cause).is_some_and(|text| carries(text, value))
+    let is_client = |node: NodeId| run.world().kernel.is_client(node);
+    // The ends of the messages between servers, each with the event that sent it.
+    let ends = run.trace.known(arrival.0..failure.last_cause).filter_map(|(id, end)| {
+        let send =
+            run.trace.get(end.cause).filter(|_| matches!(end.what, Kind::Receive | Kind::Lost))?;
+        (!is_client(send.node) && !is_client(send.peer)).then_some((id, end, send))
+    });
+    let ends: Vec<(EventId, TraceEvent, TraceEvent)> = ends.collect();
+    let text_of = |id: EventId| run.text_of(id).unwrap_or_default();
+    let is_absent_after = |since: EventId| {
+        let mut later = ends.iter().filter(|it| it.0 > since && it.2.peer == read.node);
+        later.all(|it| certainly_lacks(text_of(it.0), value))
     };
-    let ends: Vec<_> = run.trace.known(since..failure.last_cause).filter(is_carrier).collect();
-    let receiver = |it: &TraceEvent| run.trace.get(it.cause).map(|send| send.peer);
-    let first = |what: Kind, only_own: bool| {
-        ends.iter()
-            .find(|(_, it)| it.what == what && (!only_own || receiver(it) == Some(read.node)))
+    let first = |what: Kind, only_to_reader: bool| {
+        let mut ends = ends.iter().filter(|it| it.1.what == what && carries(text_of(it.0), value));
+        ends.find(|it| !only_to_reader || it.2.peer == read.node)
     };
+    let reader = phrases.name(read.node.0);
     // A value that has arrived was lost inside the node, whatever became of other copies.
     let end = first(Kind::Receive, true).or(first(Kind::Lost, true)).or(first(Kind::Lost, false));
-    let Some((id, end)) = end else { return Vec::new() };
-    let Some(send) = run.trace.get(end.cause) else { return Vec::new() };
-    let fate = if end.what == Kind::Lost { "is lost" } else { "arrives" };
+    let Some((id, end, send)) = end else {
+        let (taker, is_absent) = (phrases.name(arrival.1.0), is_absent_after(arrival.0));
+        let sentence =
+            format!("{taker} takes the value {value}, but no message to {reader} ever has it.");
+        return Vec::from_iter((is_absent && taker != reader).then_some((arrival.0, sentence)));
+    };
+    let fate = match end.what {
+        Kind::Lost if is_absent_after(*id) => {
+            format!("is lost. No later message to {reader} has it")
+        }
+        Kind::Lost => "is lost".into(),
+        _ => "arrives".into(),
+    };
     let sentence =
-        format!("{} has the value {value}, and {fate}.", phrases.message(end.cause, &send));
+        format!("{} has the value {value}, and {fate}.", phrases.message(end.cause, send));
     let cut = operations.cut_before(*id, phrases).filter(|_| end.what == Kind::Lost);
     [(*id, sentence)].into_iter().chain(cut).collect()
 }
 
 struct Missing<'a> {
     value: &'a str,
-    /// The event at which its operation began.
-    since: EventId,
+    /// The event at which its request reached a server, and that server.
+    arrival: (EventId, NodeId),
     /// The event that sends the answer without it.
     read: TraceEvent,
 }
@@ -71,7 +87,11 @@ impl<'a> Missing<'a> {
             let is_request =
                 |(_, it): &(EventId, TraceEvent)| it.what == Kind::Request && it.a == index;
             let since = is_missing.then(|| run.trace.known(0..reply).find(is_request))??.0;
-            Some(Missing { value, since, read })
+            let client = run.trace.get(since)?.node;
+            let is_arrival =
+                |(_, it): &(EventId, TraceEvent)| it.what == Kind::Receive && it.peer == client;
+            let (id, receipt) = run.trace.known(since..reply).find(is_arrival)?;
+            Some(Missing { value, arrival: (id, receipt.node), read })
         })
     }
 }
@@ -83,6 +103,15 @@ fn carries(text: &str, value: &str) -> bool {
         let is_value = ["message", "value", "element"].iter().any(|it| name.ends_with(it));
         (!is_number || is_value || own.starts_with('[')) && has_word(own, value)
     })
+}
+
+/// Only JSON shows all that it holds, and only if it has not been cut short.
+fn certainly_lacks(text: &str, value: &str) -> bool {
+    let is_id = |name: &str| ["msg_id", "in_reply_to"].contains(&name);
+    let lacks = |(name, own): &(String, &str)| {
+        is_id(name) || !has_word(name, value) && !has_word(own, value)
+    };
+    text.starts_with('{') && text.ends_with('}') && message_fields(text).iter().all(lacks)
 }
 
 /// Appended pieces such as `3_` follow each other without a space.

@@ -124,19 +124,23 @@ impl Kind<'_> {
             };
             parts.push((position, words, field.differs || field.count < self.count));
         }
-        // If all are alike, as when there is only one, any field may be the one that matters.
+        // If all are alike, as when there is only one, any field may be the one that matters. So may
+        // an answer that is always yes.
         if parts.iter().any(|it| it.2) {
-            parts.retain(|it| it.2);
+            parts.retain(|it| it.2 || it.1.ends_with("=true") && it.1.len() <= VALUE_MAX);
         }
         let is_answer = |words: &str| words.ends_with("true") || words.ends_with("false");
         parts.order_by_key(|it| (!is_answer(&it.1), it.1.len(), it.0));
-        parts.truncate(FIELDS_MAX);
-        let length = |text: &str| text.chars().count() + 1;
-        while parts.iter().map(|it| length(&it.1)).sum::<usize>() + length(name) > LABEL_MAX + 1
-            && parts.pop().is_some()
-        {}
+        let mut length = name.chars().count();
+        let fitting = parts.iter().take(FIELDS_MAX).take_while(|it| {
+            length += 1 + it.1.chars().count();
+            length <= LABEL_MAX
+        });
+        let fitting = fitting.count();
+        let left_out = parts.split_off(fitting);
         parts.order_by_key(|it| it.0);
-        parts.iter().fold(shorten(name, LABEL_MAX), |label, it| label + " " + &it.1)
+        let label = parts.iter().fold(shorten(name, LABEL_MAX), |label, it| label + " " + &it.1);
+        if left_out.iter().any(|it| it.2) { label + " …" } else { label }
     }
 
     /// A field's own name, or its path if that is ambiguous. An item of a tuple has no name.

@@ -82,7 +82,7 @@ impl Sequence {
         let said = row.step.as_ref().map(Step::brief).filter(|it| !it.is_empty());
         let mark = if row.step.as_ref().is_some_and(|it| it.is_necessary) { " *" } else { "" };
         let marked = |note: &str| format!("{}{mark}", shorten(note, NOTE_MAX)).trim_start().into();
-        let Some(Arrow { from, to, label, end, .. }) =
+        let Some(Arrow { from, to, label, end, since, .. }) =
             row.arrow.as_ref().or(row.departure.as_ref())
         else {
             let note = marked(said.as_ref().unwrap_or(&row.words));
@@ -100,8 +100,13 @@ impl Sequence {
             End::Lost => format!("is lost. {note}"),
             End::Open => format!("is on its way. {note}"),
         };
-        let label =
-            if row.repeats > 0 { format!("{label} ({})", row.times()) } else { label.clone() };
+        // Otherwise the arrival of a delayed message would look like a second message.
+        let start = since.and_then(|it| self.rows.get(it)).filter(|it| it.departure.is_some());
+        let label = match start.filter(|_| row.arrow.is_some()) {
+            Some(start) => format!("{label} (sent at {})", instant_text(start.time_us)),
+            None if row.repeats > 0 => format!("{label} ({})", row.times()),
+            None => label.clone(),
+        };
         Line { row, node, receivers: alloc::vec![receiver], label, note: marked(note.trim_end()) }
     }
 
