@@ -70,7 +70,7 @@ test("half-typed code does not run, an exception marks its line, and output stay
   expect(await scenario(page)).toBe(before);
   await page.keyboard.type("b;");
   await button(page, "Run").click();
-  await expect(verdict(page)).toContainText(/At line 12, n0 stopped: .*TypeError.*<img src=x>/);
+  await expect(verdict(page)).toContainText(/At line 3, n0 stopped: .*TypeError.*<img src=x>/);
   await expect(page.locator(".program-editor .cm-lintRange-error")).toHaveText("a.b;");
   await expect(page.locator("happens-before img")).toHaveCount(0);
 
