@@ -201,7 +201,8 @@ fn for_set(read: &Line, history: &History, clues: &Clues, config: &Config) -> Op
         1 => "Store each value, and return all of them from every read.",
         _ if !clues.has_server_messages => NO_MESSAGES,
         _ if clues.was_partitioned => {
-            "A partition drops messages, so send each value again until it is acknowledged."
+            "A partition drops messages, so send each value again until it is acknowledged. If the \
+             test also fails without partitions, check that each new value is stored and passed on."
         }
         _ => {
             "Check that each new value is passed on, even if it came from another node, that lost \

@@ -79,7 +79,7 @@ test("the sequence leads when a user's program fails, and is a debugger", async 
 
   await page.getByRole("searchbox", { name: /^Find/ }).fill("copy");
   await expect(row(page, /receives “read/)).toHaveCount(0);
-  await row(page, /n2 receives “copy 0 = 3”/)
+  await row(page, /n2 receives “copy value=3”/)
     .first()
     .click();
   await expect(details(page)).toContainText(/What changed\s*0\s*– → 3/);
