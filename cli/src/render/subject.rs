@@ -49,7 +49,7 @@ impl Subject {
         }
     }
 
-    /// Goes to a time, or else to the instant that says most in this view.
+    /// Goes to a time, or else to the instant that says most in this view, or to a recording's end.
     pub fn seek(&mut self, time_us: Option<u64>, view: View, path: &Path) -> Status {
         match self {
             Subject::Run(run) => {
@@ -61,16 +61,6 @@ impl Subject {
             }
             Subject::Recording(recorded) => {
                 recorded.seek(time_us.unwrap_or(u64::MAX).min(recorded.end_us()));
-                // A test's recording may have its steps only at the end, which is after the violation.
-                let is_explained = |it: &Recorded| !it.transcript().causes().is_empty();
-                if let Some(violated_us) =
-                    recorded.violation().map(|it| it.time_us).filter(|_| time_us.is_none())
-                {
-                    recorded.seek(violated_us);
-                    if !is_explained(recorded) {
-                        recorded.seek(recorded.end_us());
-                    }
-                }
                 Status::Holds
             }
         }

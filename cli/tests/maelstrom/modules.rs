@@ -285,6 +285,12 @@ fn a_failure_shows_the_same_steps_as_its_recording() {
     let steps = place.expect(&format!("render {recording} --view steps"), 0, &["Violated: "]);
     let mut rows = steps.lines().take_while(|line| !line.is_empty());
     assert!(rows.clone().count() >= 4 && rows.all(|row| text.contains(row)), "{steps}\n{text}");
+    // The test is judged at its end, but the page opens the recording at the wrong answer.
+    place.expect(
+        &format!("render {recording} --view sequence-words --at 1900ms"),
+        0,
+        &["Step 1, at"],
+    );
     place.expect(&format!("render {recording}"), 0, &["<svg", "generate_ok id=0"]);
     place.expect(
         &format!("render {recording} --view stage"),

@@ -3,7 +3,7 @@
 use super::change::{Changes, Snapshot};
 use super::measured::Series;
 use crate::declare::Declaration;
-use crate::diagram::Diagram;
+use crate::diagram::{Causes, Diagram};
 use crate::run::{
     Beat, CaptionPoint, Chronicle, FlagView, LineView, OperationView, Verdict, with_text,
 };
@@ -84,6 +84,8 @@ pub struct Recorded {
     pub(super) snapshot: Snapshot,
     /// The diagram at the cursor, if it differs from the recorded one. It is composed on demand.
     pub(super) composed: OnceCell<Option<Diagram>>,
+    /// The steps of the violation as of the last event, found on first use.
+    pub(super) last_causes: OnceCell<Causes>,
 }
 
 impl Recorded {
@@ -100,6 +102,7 @@ impl Recorded {
             seed: String::new(),
             made_by: String::new(),
             composed: OnceCell::new(),
+            last_causes: OnceCell::new(),
             table_note: String::new(),
             median_flight_us: 0,
             events: Vec::new(),

@@ -2,7 +2,7 @@
 
 use super::recording::Recorded;
 use crate::declare::Declaration;
-use crate::diagram::Causes;
+use crate::diagram::{Causes, Diagram};
 use crate::picture::sequence::{Source, Transcript};
 use crate::run::{StateChange, merge_fields, sentence};
 use crate::world::{EventId, TraceEvent, TraceEventKind};
@@ -15,6 +15,17 @@ impl Recorded {
     /// The recording up to its cursor, for the sequence view.
     pub fn transcript(&self) -> Transcript {
         Transcript::new(&Played(self, self.display_names()))
+    }
+
+    /// A check of a whole history fails at the end of the test, so only the last picture has its
+    /// steps, although the violation is placed at the wrong answer.
+    fn last_causes(&self) -> &Causes {
+        self.last_causes.get_or_init(|| {
+            let mut diagram = Diagram::default();
+            let edits = self.changes.iter().flatten().filter_map(|it| it.diagram.as_ref());
+            edits.for_each(|edit| edit.apply(&mut diagram));
+            diagram.causes
+        })
     }
 
     /// The nodes' names as the picture shows them.
@@ -94,6 +105,7 @@ impl Source for Played<'_> {
     }
 
     fn causes(&self) -> Option<&Causes> {
-        self.0.snapshot.diagram.as_ref().map(|it| &it.causes)
+        let own = self.0.snapshot.diagram.as_ref().map(|it| &it.causes).filter(|it| !it.is_empty());
+        own.or_else(|| self.0.violation().map(|_| self.0.last_causes()))
     }
 }

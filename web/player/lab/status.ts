@@ -18,8 +18,8 @@ export function statusTemplate(sweep: Sweep | undefined, action: unknown): Templ
 function wordsOf(sweep: Sweep): [heading: string, detail: string] {
   const { failure, isOver, problem, seeds, seedsPassed, smallest } = sweep;
   if (failure && !failure.is_violation) {
-    // The run's own verdict follows, and has the hint.
-    const reason = failure.reason.replace(/\. Hint: .*/s, "");
+    // The run's own verdict follows, and has the rest of the reason and the hint.
+    const reason = failure.reason.replace(/\. .*/s, "");
     return [texts.labSeedInDoubt(failure.seed), texts.labDoubt(reason)];
   }
   if (failure) {

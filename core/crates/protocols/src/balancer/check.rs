@@ -365,9 +365,10 @@ pub(super) fn judgement(view: &WorldView<LoadBalancing>, check: u8) -> Judgement
     let is_unexamined = audit.examined.count(check) == 0;
     match Invariant::at(check) {
         Some(Invariant::Conservation) => of("accepted request", "accepted requests"),
-        Some(Invariant::Ejection) => {
-            of("request after a server had failed its probes", "requests after a server had failed its probes")
-        }
+        Some(Invariant::Ejection) => of(
+            "request after a server had failed its probes",
+            "requests after a server had failed its probes",
+        ),
         Some(Invariant::FailOpen) => {
             of("request while all servers were ejected", "requests while all servers were ejected")
         }

@@ -117,8 +117,9 @@ fn certainly_lacks(text: &str, value: &str) -> bool {
 /// Appended pieces such as `3_` follow each other without a space.
 fn has_word(text: &str, word: &str) -> bool {
     text.match_indices(word).any(|(at, _)| {
-        let is_open = word.ends_with(char::is_alphanumeric);
-        !text[..at].ends_with(char::is_alphanumeric)
-            && !(is_open && text[at + word.len()..].starts_with(char::is_alphanumeric))
+        let (before, after) = (&text[..at], &text[at + word.len()..]);
+        let goes_on =
+            word.ends_with(char::is_alphanumeric) && after.starts_with(char::is_alphanumeric);
+        !before.ends_with(char::is_alphanumeric) && !goes_on
     })
 }

@@ -239,7 +239,9 @@ impl Builder<'_> {
                     > Some(index)
             };
             let is_overtaking = |row: &Row| {
-                row.step.is_some()
+                let ends = row.arrow.iter().flat_map(|it| [it.from, it.to]);
+                let mut nodes = ends.chain(row.chips.iter().filter_map(|it| it.0));
+                row.step.is_some() && nodes.any(|it| it == message.to)
                     || row.chips.iter().any(is_fault)
                     || row.arrow.as_ref().is_some_and(is_on_link) && is_later(row)
             };

@@ -24,6 +24,8 @@ const WIDE_MIN: f64 = 620.0;
 const PITCH: (f64, f64) = (44.0, 230.0);
 const TIME_WIDTH: f64 = 68.0;
 const ROW: f64 = 34.0;
+/// The height of a row that has only an arrow.
+const ARROW_ROW: f64 = 28.0;
 const FOLD: f64 = 22.0;
 /// The height of a further line of chips in a row.
 const LINE: f64 = 24.0;
@@ -199,13 +201,21 @@ impl<'a> Layout<'a> {
             let area = areas.find(|area| chips.iter().all(|it| !crate::place::meet(it, area)));
             chips.extend(area);
         }
-        let own_height = chips.iter().map(|it| it[3] + 2.0 - top).fold(ROW, f64::max);
+        let least = if row.arrow.is_some() && row.step.is_none() { ARROW_ROW } else { ROW };
+        let own_height = chips.iter().map(|it| it[3] + 2.0 - top).fold(least, f64::max);
         let room = self.width - self.margin - self.side() - INDENT;
         let words = row.step.as_ref().map_or_else(Words::default, |step| match step.is_violation {
             true => Words::default().with(Style::BOLD.coloured("hb-fb"), &step.text, room),
             false => {
                 let [first, second] = step.lines();
-                Words::default().with(STEP, first, room).with(Style::NOTE, second, room)
+                // Without its sentence, a change would not say whose it is.
+                let receiver =
+                    row.arrow.as_ref().filter(|_| step.repeats_arrow && !step.brief().is_empty());
+                let first = match receiver.filter(|it| it.end == End::Arrives) {
+                    Some(arrow) => format!("{}: {first}", self.sequence.name(arrow.to)),
+                    None => first.into(),
+                };
+                Words::default().with(STEP, &first, room).with(Style::NOTE, second, room)
             }
         });
         let height = match words.size[1] {

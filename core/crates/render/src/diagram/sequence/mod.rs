@@ -197,6 +197,10 @@ pub fn history(causes: &Causes, width: f64) -> (Group, Size) {
 }
 
 impl Sequence {
+    fn name(&self, node: u16) -> &str {
+        self.lanes.iter().find(|it| it.node == node).map_or("", |it| &it.name)
+    }
+
     /// One sentence for each row.
     pub fn describe(&self) -> Vec<String> {
         self.rows.iter().map(Row::sentence).collect()

@@ -50,10 +50,6 @@ impl Transcript {
 }
 
 impl Sequence {
-    fn name(&self, node: u16) -> &str {
-        self.lanes.iter().find(|it| it.node == node).map_or("", |it| &it.name)
-    }
-
     fn lines(&self, has_chips: bool) -> Vec<Line<'_>> {
         let is_violation = |row: &Row| row.step.as_ref().is_some_and(|it| it.is_violation);
         let mut lines: Vec<Line> = Vec::new();
