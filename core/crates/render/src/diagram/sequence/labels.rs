@@ -150,7 +150,7 @@ impl Kind<'_> {
         let is_namesake =
             |other: &String| other != path && other[other.len() - last(other)..] == *own;
         match own.parse::<u8>() {
-            Ok(_) if own == path => "",
+            Ok(_) if !path.contains(char::is_alphabetic) => "",
             Ok(_) => path,
             Err(_) if self.fields.keys().any(is_namesake) => path,
             Err(_) => own,
@@ -219,6 +219,7 @@ mod tests {
             (r#"{"type":"gossip","new":[[1,2],[3,4],[5,6],[7,8]]}"#, "gossip new=[4 items]"),
             ("Append { log: [Entry { term: 1, command: None }] }", "Append log=[1 item]"),
             ("Ack(3, true)", "Ack 3 true"),
+            ("Request(Id { number: 4 }, Put(\"x\", 1))", "Request number=4 x 1"),
             ("put x 1", "put x 1"),
         ] {
             assert_eq!(of(&[text]), [label]);
