@@ -453,6 +453,9 @@ fn report(summary: &Summary, tally: &Tally) -> String {
             "\nseed {seed}: unknown, because a budget ran out or the run ended too early to decide a check"
         );
     }
+    for limit in tally.limits() {
+        let _ = writeln!(out, "\ncut short in some runs, by {limit}");
+    }
     for (check, counts) in
         tally.checks().filter(|it| it.1.unknown > 0 && !summary.unknown.is_empty())
     {
