@@ -105,6 +105,14 @@ describe("wrong programs", { timeout: HOUR_MS }, () => {
     expect(await hinted(4, edited(PLAIN, [["this.waiting.clear();", ""]]))).toEqual(["answer"]);
   });
 
+  test("terms that rise without end point to the election timer alone", async () => {
+    const reset = "function resetElectionTimer() {";
+    const code = program([[`${reset}\n  clearTimeout(electionTimer);`, reset]]);
+    const failure = (await firstFailure(2, code, [1])) ?? "";
+    expect(failure).toContain("election timers fire far too often");
+    expect(rulesIn(failure)).toEqual(["timers"]);
+  });
+
   test("a stalled election says how far the votes have got", async () => {
     const unsent = program([["send(candidate, { type", "void ({ type"]]);
     expect(await firstFailure(2, unsent)).toContain("No node has ever answered a candidate");
