@@ -163,15 +163,27 @@ fn two_causes_are_both_named_and_none_is_made_up() {
 }
 
 /// `docs/reference/answers-about-a-design.md` has the figures of these seeds.
+fn assert_score(causes: usize, cases: u64, right_percent: u64, wrong_percent: u64) {
+    let grades = measure(fixed_seeds(20_000..20_000 + cases), causes);
+    let count = |grade| grades.get(&grade).map_or(0, |it| *it as u64);
+    assert!(100 * count(Grade::Right) >= right_percent * cases, "{grades:?}");
+    assert!(100 * count(Grade::Wrong) <= wrong_percent * cases, "{grades:?}");
+}
+
 #[test]
 #[ignore = "long"]
-fn nearly_all_answers_are_right() {
-    for (causes, cases, right_percent, wrong_percent) in
-        [(1, 504, 95, 2), (2, 108, 80, 5), (0, 100, 97, 3)]
-    {
-        let grades = measure(fixed_seeds(20_000..20_000 + cases), causes);
-        let count = |grade| grades.get(&grade).map_or(0, |it| *it as u64);
-        assert!(100 * count(Grade::Right) >= right_percent * cases, "{grades:?}");
-        assert!(100 * count(Grade::Wrong) <= wrong_percent * cases, "{grades:?}");
-    }
+fn nearly_all_answers_are_right_with_one_cause() {
+    assert_score(1, 504, 95, 2);
+}
+
+#[test]
+#[ignore = "long"]
+fn most_answers_are_right_with_two_causes() {
+    assert_score(2, 108, 80, 5);
+}
+
+#[test]
+#[ignore = "long"]
+fn nearly_all_answers_are_right_without_a_cause() {
+    assert_score(0, 100, 97, 3);
 }
