@@ -64,7 +64,9 @@ impl Effects {
             Event::Doubled => "duplicated messages",
             Event::Line if event.sub == LineClass::At as u8 => {
                 match world.plan().at.get(event.a as usize).map(|line| &line.action) {
-                    Some(Action::Fate(Fate::Duplicate, _)) => "duplicated messages",
+                    Some(Action::Fate(Fate::Duplicate, _) | Action::HoldCopy(_)) => {
+                        "duplicated messages"
+                    }
                     Some(Action::Fate(Fate::Delay(_) | Fate::Hold, _)) => "delayed messages",
                     _ => return,
                 }

@@ -2,10 +2,10 @@
 
 use crate::library::OPERATION;
 use crate::play::Detector;
+use crate::run_name::RunName;
 use crate::shrink::Failing;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use happens_before::draw::StableHasher;
-use happens_before::explore::vary::RunNumber;
 use happens_before::run::seconds;
 use std::fmt::{self, Display};
 use std::hash::{Hash, Hasher};
@@ -53,11 +53,11 @@ pub struct Failure {
 }
 
 impl Failure {
-    pub(crate) fn new(name: &str, number: RunNumber, runs: u64, failing: &Failing) -> Failure {
+    pub(crate) fn new(name: &str, run: RunName, runs: u64, failing: &Failing) -> Failure {
         let Failing { text, found } = failing.clone();
         Failure {
             name: name.to_string(),
-            seed: number.seed,
+            seed: run.number.seed,
             runs,
             check: found.check,
             shrunk_statement: found.statement.clone(),
@@ -69,7 +69,7 @@ impl Failure {
             text,
             link: None,
             trace: Err("nothing was recorded".to_string()),
-            replay: replay(number),
+            replay: replay(run),
         }
     }
 
@@ -149,14 +149,14 @@ impl Display for Failure {
 }
 
 /// The command that repeats one run of the running test.
-fn replay(seed: RunNumber) -> String {
+fn replay(run: RunName) -> String {
     let package = std::env::var("CARGO_PKG_NAME").map_or(String::new(), |p| format!(" -p {p}"));
     let thread = std::thread::current();
     let test = match thread.name() {
         Some(name) if name != "main" => format!(" {name} -- --exact --include-ignored"),
         _ => String::new(),
     };
-    format!("HAPPENS_BEFORE_SEED={seed} cargo test{package}{test}")
+    format!("HAPPENS_BEFORE_SEED={run} cargo test{package}{test}")
 }
 
 /// A path as one word for a shell.

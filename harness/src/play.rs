@@ -8,7 +8,7 @@ use crate::guard::{caught, forget_panics, is_our_panic, our_fault, panic_locatio
 use crate::properties::{Property, Watch};
 use happens_before::check;
 use happens_before::declare::CheckKind;
-use happens_before::explore::vary::{Scope, Shape, Variation};
+use happens_before::explore::vary::{MessageType, Scope, Variation};
 use happens_before::explore::{Counter, Tally};
 use happens_before::language::Diagnostic;
 use happens_before::run::{Outcome, PLAY_US, Run, seconds, words_of};
@@ -206,7 +206,7 @@ impl<P: Protocol> Harness<P> {
         let play = |run: &mut Run| {
             let mut variation = variation.borrow_mut();
             let variation = variation.insert(Variation::new(scope, run.world_mut()));
-            play(run, &mut |world| variation.react(world, shape_of::<P>))
+            play(run, &mut |world| variation.react(world, message_type::<P>))
         };
         let played = Self::with_run(text, play, |run| {
             let parsed = run.parsed().clone();
@@ -322,12 +322,12 @@ impl<'a> Observers<'a> {
 }
 
 /// The type of a message in flight. A `describe` that panics matters only in a recording.
-fn shape_of<P: Protocol>(world: &World, flight: &Flight) -> Shape {
+fn message_type<P: Protocol>(world: &World, flight: &Flight) -> MessageType {
     let processes = world.members.as_any().downcast_ref::<Processes<P>>();
     let Some(message) = processes.and_then(|it| it.message(flight.payload)) else {
-        return Shape::default();
+        return MessageType::default();
     };
-    caught(|| Shape::of(format_args!("{message:?}"))).unwrap_or_default()
+    caught(|| MessageType::of(format_args!("{message:?}"))).unwrap_or_default()
 }
 
 /// Advances the run to `until_us` or its end, and returns the first failure on the way.

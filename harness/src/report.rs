@@ -1,14 +1,16 @@
 //! Turns a failing run into a [`Failure`]: shrinks it, and records the result.
 
+use crate::clients::is_store;
 use crate::determinism::REPEATABLE;
 use crate::failure::{Failure, LINES_SHOWN_MAX, link, scenario_path, steps_path, trace_path};
 use crate::guard::{self, caught};
 use crate::library::with_settings;
 use crate::play::{self, Detector, Finding};
+use crate::run_name::RunName;
 use crate::shrink::Failing;
 use crate::{Harness, Notify};
 use happens_before::declare::Declaration;
-use happens_before::explore::vary::RunNumber;
+use happens_before::language::{Action, Kind, Scenario, Selector};
 use happens_before::protocols::{Registered, find};
 use happens_before::recorded::{ExternalViolation, record};
 use happens_before::run::{PLAY_US, Run};
@@ -28,15 +30,15 @@ impl<P: Protocol> Harness<P> {
     /// Announces a failure, then shrinks and records it.
     pub(crate) fn failure(
         &self,
-        number: RunNumber,
+        name: RunName,
         runs: u64,
         failing: Failing,
         notify: Notify<'_>,
     ) -> Box<Failure> {
-        let seed = number.seed;
-        let mut failure = Failure::new(&self.name, number, runs, &failing);
+        let seed = name.number.seed;
+        let mut failure = Failure::new(&self.name, name, runs, &failing);
         notify(&format!("\n{}\nReplay:    {}", failure.headline(), failure.replay));
-        let shrunk = self.shrink(number, failing, notify);
+        let shrunk = self.shrink(name, failing, notify);
         let (recorded, settings) = with_settings(|| caught(|| self.record(&shrunk, seed)));
         failure.trace = recorded.unwrap_or_else(|message| match guard::is_our_panic(&message) {
             true => Err(guard::our_fault(&message)),
@@ -82,7 +84,12 @@ impl<P: Protocol> Harness<P> {
             run.seek(time_us);
             let title = format!("“{check}” is violated.");
             let last = run.event_count().checked_sub(1).filter(|_| detector == Detector::Test);
+            let stopped_clients = client_stops(run.parsed());
             run.explain_failure(&title, &statement, last, &mut |changed| {
+                // The test itself stops its clients at the end, so that is no cause of the failure.
+                if is_store(P::DECLARATION) && client_stops(changed) < stopped_clients {
+                    return Some(true);
+                }
                 let played = self.play_until(&changed.to_string(), u64::MAX).ok()?;
                 // Another failure may have ended the run before this one was due.
                 played
@@ -103,6 +110,17 @@ impl<P: Protocol> Harness<P> {
         let steps: String = run.transcript().steps().iter().map(|it| format!("{it}\n")).collect();
         save(&steps_path(&path), &steps).map(|()| path)
     }
+}
+
+/// How many lines of a store's scenario stop one of its clients.
+fn client_stops(scenario: &Scenario) -> usize {
+    let stops_client = |kind: &Kind| match kind {
+        Kind::At { action: Action::Kill(Selector::Names(names)), .. } => {
+            scenario.clients().any(|client| names[..] == [client.name.into()])
+        }
+        _ => false,
+    };
+    scenario.lines().filter(|(_, kind)| stops_client(kind)).count()
 }
 
 fn save(path: &Path, content: &str) -> Result<(), String> {

@@ -4,10 +4,11 @@
 //! the pattern of faults that has found a bug finds it again with other seeds, and some of those runs
 //! fail at once, or without most of the pattern.
 
+use crate::run_name::RunName;
 use crate::shrink::Failing;
 use crate::sweep::threads;
 use crate::{Harness, parallel};
-use happens_before::explore::vary::{Dice, RunNumber, Scope};
+use happens_before::explore::vary::{Sampler, Scope, Stream};
 use happens_before::language::{Action, Kind, Scenario, parse, set_seed};
 use happens_before::world::Protocol;
 
@@ -34,12 +35,12 @@ impl<P: Protocol> Harness<P> {
     /// simplest so far, and the number of further runs.
     pub(crate) fn retry(
         &self,
-        number: RunNumber,
+        name: RunName,
         failing: Failing,
         may_go_on: &mut dyn FnMut(&Failing, u64) -> bool,
     ) -> Failing {
-        let (text, Some(mut scope)) = self.scenario_for(number) else { return failing };
-        scope.pattern = Some(number.scenario_seed());
+        let (text, Some(mut scope)) = self.scenario_for(name) else { return failing };
+        scope.pattern = Some(name.number.scenario_seed());
         let mut best = Attempt { faults: Self::faults_in(&failing), failing, text, scope };
         let (mut runs, mut idle_rounds) = (0, 0);
         while best.faults > FEW_FAULTS
@@ -60,18 +61,18 @@ impl<P: Protocol> Harness<P> {
     /// Plays the best run's pattern with another seed, for a shorter time and perhaps with a part less.
     fn attempt(&self, best: &Attempt, run: u64) -> Option<Attempt> {
         let (found, mut scope) = (&best.failing.found, best.scope.clone());
-        let mut dice = Dice::new(run, 4);
+        let mut sampler = Sampler::of(run, Stream::Retry);
         let mut scenario = parse(&best.text, &[P::DECLARATION]).ok()?;
-        if dice.percent(50) {
+        if sampler.percent(50) {
             scenario.statements.retain(|it| !matches!(it.kind, Kind::Chaos(_)));
         }
-        for _ in 0..dice.between(0, 3) {
-            scope.omitted |= 1 << dice.between(0, u64::from(Scope::PARTS) - 1);
+        for _ in 0..sampler.between(0, 3) {
+            scope.omitted |= 1 << sampler.between(0, u64::from(Scope::PARTS) - 1);
         }
         // A failure that shows only after the faults may need fewer of them.
         if found.time_us > scope.until_us {
             let span_ms = scope.until_us.saturating_sub(scope.from_us) / 1_000;
-            scope.until_us = scope.from_us + 1_000 * dice.between(span_ms / 2, span_ms);
+            scope.until_us = scope.from_us + 1_000 * sampler.between(span_ms / 2, span_ms);
         }
         let text = set_seed(&scenario.to_string(), &scenario, run);
         let mut written = text.clone();

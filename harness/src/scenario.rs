@@ -5,10 +5,11 @@ use crate::clients::{is_store, silence, survival};
 use crate::library::OPERATION;
 use crate::play::Unsettled;
 use crate::properties::{Property, When, stable_us};
+use crate::run_name::RunName;
 use crate::workload::{CHOICE_MAX, Call};
 use happens_before::declare::Declaration;
 use happens_before::draw::{Purpose, between, draw};
-use happens_before::explore::vary::{Dice, RunNumber, Scope};
+use happens_before::explore::vary::{Sampler, Scope, Stream};
 use happens_before::language::{
     Action, Diagnostic, Expectation, Kind, ProtocolLine, SCENARIO_LINES_MAX, Scenario, Span,
     Statement, expand, parse, set_seed,
@@ -103,7 +104,8 @@ impl<P: Protocol> Harness<P> {
 
     /// The scenario of a run. That of a varied run lacks the faults within its scope, which are chosen
     /// while it is played.
-    pub(crate) fn scenario_for(&self, number: RunNumber) -> (String, Option<Scope>) {
+    pub(crate) fn scenario_for(&self, name: RunName) -> (String, Option<Scope>) {
+        let RunName { number, is_warm } = name;
         let seed = number.scenario_seed();
         if let Some(text) = self.own_scenario() {
             return match parse(&text, &[P::DECLARATION]) {
@@ -126,8 +128,8 @@ impl<P: Protocol> Harness<P> {
             format!("nodes {nodes}"),
             format!("seed {seed}"),
         ];
-        let mut dice = (number.variation > 0).then(|| Dice::new(seed, 2));
-        let workloads = self.workloads(dice.as_mut());
+        let mut sampler = (number.variation > 0).then(|| Sampler::of(seed, Stream::Setup));
+        let workloads = self.workloads(sampler.as_mut());
         lines.extend((1..).zip(&workloads).map(|(client, it)| format!("client c{client} {it}")));
         let reader = is_store(P::DECLARATION) && !workloads.is_empty();
         let reader = reader.then(|| (workloads.len() as u16).saturating_add(1));
@@ -143,20 +145,23 @@ impl<P: Protocol> Harness<P> {
             0 => String::new(),
             intensity => format!("chaos intensity={intensity} {kinds}{until}\n"),
         };
-        let calls = self.calls(seed, nodes, dice.as_mut());
+        let calls = self.calls(seed, nodes, sampler.as_mut());
         let operations: String = calls.iter().map(Call::line).collect();
         let Ok(scenario) = parse(&format!("{head}{chaos}"), &[P::DECLARATION]) else {
             return (format!("{head}{operations}{chaos}end {}\n", Span(end_us)), None);
         };
-        let scope = scenario.chaos().filter(|_| dice.is_some()).map(|(_, chaos)| {
+        let scope = scenario.chaos().filter(|_| sampler.is_some()).map(|(_, chaos)| {
             let mut scope = Scope::of_chaos(chaos, end_us, &scenario, P::DECLARATION);
             scope.operation = self.operations_every_us.and(Some((OPERATION, CHOICE_MAX)));
+            if is_warm {
+                scope.warm_up(seed);
+            }
             scope
         });
         // The line adds the other kinds of fault, but does not know which nodes a varied run spares.
-        let has_chaos = dice
+        let has_chaos = sampler
             .zip(scope.as_ref())
-            .is_none_or(|(mut dice, scope)| !scope.keeps_majority && dice.percent(25));
+            .is_none_or(|(mut sampler, scope)| !scope.keeps_majority && sampler.percent(25));
         let text = format!("{head}{operations}{}", if has_chaos { &chaos } else { "" });
         let Some(settling_us) = settling_us else {
             return (format!("{text}end {}\n", Span(end_us)), scope);

@@ -1,5 +1,6 @@
 //! Reads the environment variables that override a test's seeds.
 
+use crate::run_name::RunName;
 use happens_before::explore::vary::RunNumber;
 use std::env::{VarError, var};
 use std::ops::{Range, RangeInclusive};
@@ -10,6 +11,15 @@ pub struct Runs {
     pub seeds: Range<u64>,
     /// The plain run has the number 0.
     pub variations: RangeInclusive<u32>,
+    /// Whether the varied runs are warm, if a replay names one of them.
+    pub is_warm: Option<bool>,
+}
+
+impl Runs {
+    /// The one of these runs that has this number.
+    pub fn name(&self, number: RunNumber) -> RunName {
+        self.is_warm.map_or(RunName::default_for(number), |is_warm| RunName { number, is_warm })
+    }
 }
 
 /// The runs that the environment names, or else the test's own.
@@ -30,12 +40,15 @@ pub fn is_replay() -> bool {
 }
 
 fn parse_seed(value: &str, all: RangeInclusive<u32>) -> Result<Runs, String> {
-    let number = value.trim().parse().ok().filter(|it: &RunNumber| it.seed < u64::MAX);
-    let expected = "a number such as 18, or that of a varied run such as 18.3";
-    let RunNumber { seed, variation } =
-        number.ok_or_else(|| invalid("HAPPENS_BEFORE_SEED", value, expected))?;
-    let variations = if value.contains('.') { variation..=variation } else { all };
-    Ok(Runs { seeds: seed..seed + 1, variations })
+    let name = RunName::parse(value.trim()).filter(|it| it.number.seed < u64::MAX);
+    let expected = "a number such as 18, or that of a varied run such as 18.w7 or 18.3";
+    let RunName { number: RunNumber { seed, variation }, is_warm } =
+        name.ok_or_else(|| invalid("HAPPENS_BEFORE_SEED", value, expected))?;
+    let seeds = seed..seed + 1;
+    Ok(match value.contains('.') {
+        true => Runs { seeds, variations: variation..=variation, is_warm: Some(is_warm) },
+        false => Runs { seeds, variations: all, is_warm: None },
+    })
 }
 
 fn parse_range(value: &str) -> Result<Range<u64>, String> {
@@ -68,17 +81,27 @@ mod tests {
 
     #[test]
     fn seeds_are_read_as_they_are_written() {
-        assert_eq!(parse_seed(" 18 ", 0..=9), Ok(Runs { seeds: 18..19, variations: 0..=9 }));
-        assert_eq!(parse_seed("18.3", 0..=9), Ok(Runs { seeds: 18..19, variations: 3..=3 }));
+        let names = |value: &str| {
+            let runs = parse_seed(value, 0..=10).expect(value);
+            assert_eq!(runs.seeds, 18..19);
+            let name = |variation| runs.name(RunNumber { seed: 18, variation }).to_string();
+            runs.variations.clone().map(name).collect::<Vec<_>>().join(" ")
+        };
+        assert_eq!(names(" 18 "), "18 18.1 18.2 18.3 18.4 18.5 18.6 18.w7 18.w8 18.w9 18.10");
+        for name in ["18.3", "18.7", "18.w3", "18.w7", "18.w40"] {
+            assert_eq!(names(name), name);
+        }
         assert_eq!(parse_range("0..100000"), Ok(0..100_000));
     }
 
     #[test]
     fn an_invalid_value_is_reported_with_the_expected_form() {
-        for value in ["0x12", "", "-1", "18.", "1.2.3", "18446744073709551615"] {
+        for value in
+            ["0x12", "", "-1", "18.", "18.w", "18.w0", "18.ww2", "1.2.3", "18446744073709551615"]
+        {
             let error = parse_seed(value, 0..=0).expect_err(value);
             assert!(error.starts_with("HAPPENS_BEFORE_SEED is “"), "{error}");
-            assert!(error.ends_with("such as 18.3."), "{error}");
+            assert!(error.ends_with("such as 18.w7 or 18.3."), "{error}");
         }
         for value in ["0..=5", "7", "5..5", "9..3", "a..b"] {
             let error = parse_range(value).expect_err(value);

@@ -6,9 +6,9 @@
 use crate::failure::LINES_SHOWN_MAX;
 use crate::guard::{caught, panic_location};
 use crate::play::{Detector, Finding};
+use crate::run_name::RunName;
 use crate::sweep::threads;
 use crate::{Harness, Notify, parallel};
-use happens_before::explore::vary::RunNumber;
 use happens_before::explore::{Hit, Proposal, Reductions, Shrink};
 use happens_before::language::{Action, Expectation, Kind, Scenario, freeze_chaos, parse};
 use happens_before::world::Protocol;
@@ -82,18 +82,13 @@ impl<'a> Job<'a> {
 impl<P: Protocol> Harness<P> {
     /// The smallest scenario found that fails in the same way, which may be the original. If shrinking
     /// stops early, a comment in its first line says so.
-    pub(crate) fn shrink(
-        &self,
-        number: RunNumber,
-        failing: Failing,
-        notify: Notify<'_>,
-    ) -> Failing {
+    pub(crate) fn shrink(&self, name: RunName, failing: Failing, notify: Notify<'_>) -> Failing {
         if matches!(failing.found.detector, Detector::Search | Detector::Run) {
             return failing;
         }
         notify("Shrinking the scenario...");
         let mut job = Job::new(failing.clone(), self.shrinking, notify);
-        let failing = self.retry(number, failing, &mut |best, runs| {
+        let failing = self.retry(name, failing, &mut |best, runs| {
             (job.best, job.runs) = (best.clone(), runs);
             job.go_on().is_ok() && job.start.elapsed() < job.limit / 2
         });

@@ -3,6 +3,7 @@
 
 use crate::clients::endings;
 use crate::play::Played;
+use crate::run_name::RunName;
 use crate::seeds::Runs;
 use crate::shrink::Failing;
 use crate::{EXPENSIVE_CHECK_INTERVAL, Harness, effects, parallel};
@@ -23,7 +24,7 @@ pub struct Swept {
     pub plain: Tally,
     pub varied: Tally,
     /// The run that stopped the sweep, and why.
-    pub ended: Option<(RunNumber, End)>,
+    pub ended: Option<(RunName, End)>,
     /// How many runs there were, up to and including that one.
     pub runs: u64,
 }
@@ -63,7 +64,7 @@ impl<P: Protocol> Harness<P> {
         for start in runs.seeds.clone().step_by(BLOCK_SEEDS as usize) {
             let seeds = start..start.saturating_add(BLOCK_SEEDS).min(runs.seeds.end);
             for variations in [first..1, first.max(1)..last.saturating_add(1)] {
-                self.play_block(&seeds, variations, &mut swept);
+                self.play_block(runs, &seeds, variations, &mut swept);
                 if swept.ended.is_some() {
                     return swept;
                 }
@@ -72,26 +73,34 @@ impl<P: Protocol> Harness<P> {
         swept
     }
 
-    fn play_block(&self, seeds: &Range<u64>, variations: Range<u32>, swept: &mut Swept) {
+    fn play_block(
+        &self,
+        runs: &Runs,
+        seeds: &Range<u64>,
+        variations: Range<u32>,
+        swept: &mut Swept,
+    ) {
         let length = seeds.end - seeds.start;
         let count = length * variations.len() as u64;
-        let number = |index: u64| RunNumber {
-            seed: seeds.start + index % length,
-            variation: variations.start + (index / length) as u32,
+        let name = |index: u64| {
+            runs.name(RunNumber {
+                seed: seeds.start + index % length,
+                variation: variations.start + (index / length) as u32,
+            })
         };
         // A single run is usually a replay, so it gets both of the expensive checks.
         let phase = |index| (count > 1).then_some(index % EXPENSIVE_CHECK_INTERVAL);
-        let play = |index, tally: &mut Tally| self.play_run(number(index), phase(index), tally);
+        let play = |index, tally: &mut Tally| self.play_run(name(index), phase(index), tally);
         let (tallies, ended) = parallel::find_first(0..count, threads(), play);
         let tally = if variations.start == 0 { &mut swept.plain } else { &mut swept.varied };
         tallies.iter().for_each(|part| tally.merge(part));
         swept.runs += ended.as_ref().map_or(count, |(index, _)| index + 1);
-        swept.ended = ended.map(|(index, end)| (number(index), end));
+        swept.ended = ended.map(|(index, end)| (name(index), end));
     }
 
     /// Plays one run, and returns why the sweep must stop there, if it must.
-    fn play_run(&self, number: RunNumber, phase: Option<u64>, tally: &mut Tally) -> Option<End> {
-        let (mut text, scope) = self.scenario_for(number);
+    fn play_run(&self, name: RunName, phase: Option<u64>, tally: &mut Tally) -> Option<End> {
+        let (mut text, scope) = self.scenario_for(name);
         let mut judge = |text: &mut String| {
             let played = self.play_varied(text, scope.clone(), phase.is_none_or(|it| it == 0))?;
             let mut played = self.play_other_endings(text, played)?;

@@ -6,7 +6,7 @@ use crate::clients::{is_store, survival};
 use crate::library::OPERATION;
 use happens_before::declare::{Argument, Declaration, Operation};
 use happens_before::draw::{Purpose, between, draw};
-use happens_before::explore::vary::Dice;
+use happens_before::explore::vary::Sampler;
 use happens_before::language::Span;
 use happens_before::world::Protocol;
 
@@ -40,42 +40,43 @@ impl<P: Protocol> Harness<P> {
             .unwrap_or_else(|| format!("every 20ms {}", operations(P::DECLARATION)))
     }
 
-    /// The workload of each client. A varied run has `dice`.
-    pub(crate) fn workloads(&self, dice: Option<&mut Dice>) -> Vec<String> {
+    /// The workload of each client. A varied run has a `sampler`.
+    pub(crate) fn workloads(&self, sampler: Option<&mut Sampler>) -> Vec<String> {
         let mut workloads = vec![self.own_workload(); self.own_clients().into()];
-        let Some(dice) = dice.filter(|_| !workloads.is_empty() && self.workload.is_none()) else {
+        let Some(sampler) = sampler.filter(|_| !workloads.is_empty() && self.workload.is_none())
+        else {
             return workloads;
         };
         // Only our own clients are known to work in any number.
         if self.clients.is_none() && is_store(P::DECLARATION) {
-            workloads.resize(dice.between(2, 6) as usize, self.own_workload());
+            workloads.resize(sampler.between(2, 6) as usize, self.own_workload());
         }
         // A client that waits for a write cannot read, so specialists get further in a faulty cluster.
         let all = operations(P::DECLARATION);
         let mut mixes = vec![Vec::new(); workloads.len()];
         for operation in all.split(" or ") {
-            let first = dice.between(0, mixes.len() as u64 - 1) as usize;
+            let first = sampler.between(0, mixes.len() as u64 - 1) as usize;
             // Concurrent appends that nobody reads soon would exhaust the search for a linearization.
             let percent = if operation.starts_with("append") { 0 } else { 40 };
             for (client, mix) in mixes.iter_mut().enumerate() {
-                mix.extend((client == first || dice.percent(percent)).then_some(operation));
+                mix.extend((client == first || sampler.percent(percent)).then_some(operation));
             }
         }
         // Some bugs need a cluster that is nearly idle.
-        let pace_ms = *dice.pick(&[20, 20, 20, 200, 1_000]);
+        let pace_ms = *sampler.pick(&[20, 20, 20, 200, 1_000]);
         let workload = |mix: &Vec<&str>| {
             let mix = if mix.is_empty() {
                 all.split(" or ").next().unwrap_or("").into()
             } else {
                 mix.join(" or ")
             };
-            format!("every {}ms {mix}", pace_ms * dice.pick(&[1, 1, 1, 5]))
+            format!("every {}ms {mix}", pace_ms * sampler.pick(&[1, 1, 1, 5]))
         };
         mixes.iter().map(workload).collect()
     }
 
     /// The calls of a library's operation. A varied run has as many as the plain one.
-    pub(crate) fn calls(&self, seed: u64, nodes: u64, dice: Option<&mut Dice>) -> Vec<Call> {
+    pub(crate) fn calls(&self, seed: u64, nodes: u64, sampler: Option<&mut Sampler>) -> Vec<Call> {
         let Some(every_us) = self.operations_every_us else { return Vec::new() };
         let call = |number: u64| {
             let part = |key, high| between(draw(seed, Purpose::Generate, &[key, number]), 0, high);
@@ -83,29 +84,30 @@ impl<P: Protocol> Harness<P> {
             Call { time_us, node: part(3, nodes.max(1) - 1) + 1, choice: part(4, CHOICE_MAX) }
         };
         let mut calls: Vec<Call> = (0..crate::micros(self.lasting) / every_us).map(call).collect();
-        if let Some(dice) = dice {
-            vary(&mut calls, dice);
+        if let Some(sampler) = sampler {
+            vary(&mut calls, sampler);
         }
         calls
     }
 }
 
 /// Moves calls into bursts, onto one node, and to the same kinds of operation.
-fn vary(calls: &mut [Call], dice: &mut Dice) {
-    let [bursts, sticks, narrows] = [50, 30, 50].map(|percent| dice.percent(percent));
+fn vary(calls: &mut [Call], sampler: &mut Sampler) {
+    let [bursts, sticks, narrows] = [50, 30, 50].map(|percent| sampler.percent(percent));
     // A node usually takes its choice modulo a small number. These remainders become common.
-    let favourites: Vec<u64> = (0..dice.between(2, 8)).map(|_| dice.between(0, 839)).collect();
+    let favourites: Vec<u64> =
+        (0..sampler.between(2, 8)).map(|_| sampler.between(0, 839)).collect();
     for place in 1..calls.len() {
         let (time_us, node) = (calls[place - 1].time_us, calls[place - 1].node);
         let call = &mut calls[place];
-        if bursts && dice.percent(70) {
-            call.time_us = call.time_us.min(time_us + 1_000 * dice.between(0, 10));
+        if bursts && sampler.percent(70) {
+            call.time_us = call.time_us.min(time_us + 1_000 * sampler.between(0, 10));
         }
-        if sticks && dice.percent(80) {
+        if sticks && sampler.percent(80) {
             call.node = node;
         }
-        if narrows && dice.percent(90) {
-            call.choice = call.choice.min(CHOICE_MAX - 840) / 840 * 840 + dice.pick(&favourites);
+        if narrows && sampler.percent(90) {
+            call.choice = call.choice.min(CHOICE_MAX - 840) / 840 * 840 + sampler.pick(&favourites);
         }
     }
 }

@@ -66,7 +66,7 @@ pub use summary::{Counts, Quantiles, Summary};
 pub use tape::{Sandbox, interruptible};
 
 use happens_before::declare::{Declaration, Names, Vocabulary};
-use happens_before::explore::vary::Shape;
+use happens_before::explore::vary::MessageType;
 use happens_before::protocols::{self, Profile, Registered};
 use happens_before::world::jobs::Checkpoints;
 use happens_before::world::{Flight, Processes, World};
@@ -114,10 +114,11 @@ fn processes(world: &World) -> Option<&Processes<Maelstrom>> {
 }
 
 /// The type of a message in flight, for a varied run.
-fn shape_of(world: &World, flight: &Flight) -> Shape {
+fn message_type(world: &World, flight: &Flight) -> MessageType {
     let of_lab = || lab::processes(world)?.message(flight.payload);
     let message = processes(world).map_or_else(of_lab, |all| all.message(flight.payload));
-    message.map_or_else(Shape::default, |it| Shape::of(format_args!("{}", it.body.text)))
+    message
+        .map_or_else(MessageType::default, |it| MessageType::of(format_args!("{}", it.body.text)))
 }
 
 /// A test's figures so far. None for a world of another protocol.

@@ -299,7 +299,7 @@ impl Live {
     /// Lets only the next thing happen. False if nothing is due by this time.
     pub fn step(&mut self, until_us: u64) -> bool {
         if let Some(variation) = &mut self.variation {
-            variation.react(&mut self.world, crate::shape_of);
+            variation.react(&mut self.world, crate::message_type);
         }
         let Some(next_us) = self.next_time().filter(|us| *us <= until_us) else { return false };
         self.now_us = self.now_us.max(next_us);

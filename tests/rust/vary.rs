@@ -1,7 +1,7 @@
 //! Varied runs: their faults react to the run, and yet are ordinary lines within their scope.
 
 use crate::test_seeds::random_seeds;
-use happens_before::explore::vary::{Scope, Shape, Variation};
+use happens_before::explore::vary::{MessageType, Scope, Variation};
 use happens_before::language::{Action, Kind, parse};
 use happens_before::protocols::VOCABULARIES;
 use happens_before::run::Run;
@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 const UNTIL_US: u64 = 4_000_000;
 
 /// Plays a varied run of Raft within what these lines allow. `watch` sees the world before each step.
+/// One run in three is warm.
 fn vary(seed: u64, lines: &str, mut watch: impl FnMut(&World)) -> (Run, String) {
     let nodes = 1 + seed % 5;
     let head = format!("protocol raft\nnodes {nodes}\nseed {seed}\nclient c1 every 100ms put x\n");
@@ -21,10 +22,13 @@ fn vary(seed: u64, lines: &str, mut watch: impl FnMut(&World)) -> (Run, String) 
     let mut run = Run::new(&text).expect("a valid scenario");
     run.keep_no_checkpoints();
     let (_, chaos) = allowed.chaos().expect("a chaos line");
-    let scope = Scope::of_chaos(chaos, UNTIL_US, &allowed, run.declaration());
+    let mut scope = Scope::of_chaos(chaos, UNTIL_US, &allowed, run.declaration());
+    if seed % 3 == 2 {
+        scope.warm_up(seed);
+    }
     let mut variation = Variation::new(scope, run.world_mut());
     loop {
-        variation.react(run.world_mut(), |_, _| Shape::default());
+        variation.react(run.world_mut(), |_, _| MessageType::default());
         watch(run.world());
         let Some(next_us) = run.next_time().filter(|us| *us <= 8_000_000) else { break };
         run.step_until(next_us);

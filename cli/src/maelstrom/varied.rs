@@ -2,7 +2,7 @@
 //! keep whatever its flags or its challenge have set.
 
 use super::flags::Flags;
-use happens_before::explore::vary::{Dice, Scope};
+use happens_before::explore::vary::{Sampler, Scope, Stream};
 use happens_before_maelstrom::{Nemesis, Options};
 
 /// The nodes' setup is over by then.
@@ -33,14 +33,14 @@ pub fn is_possible(flags: &Flags, options: &Options) -> bool {
 
 /// Varies the options of a run, and returns the scope of its faults.
 pub fn vary(flags: &Flags, options: &mut Options) -> Scope {
-    let mut dice = Dice::new(options.seed, 2);
+    let mut sampler = Sampler::of(options.seed, Stream::Setup);
     if flags.leaves_rate_open() {
-        options.rate *= dice.pick(&[1, 3, 10]);
+        options.rate *= sampler.pick(&[1, 3, 10]);
     }
     let latency_us = options.latency_us.max(LATENCY_US);
     let mut scope = Scope::new(&faults(flags, options), options.time_limit_us, latency_us);
     // A plain run's faults last for up to twice the interval.
     let longest_us = (2 * options.nemesis_interval_us).min(options.time_limit_us / 2);
-    (scope.from_us, scope.outage_max_us) = (FROM_US, dice.scale(1_000_000, longest_us));
+    (scope.from_us, scope.outage_max_us) = (FROM_US, sampler.log_uniform(1_000_000, longest_us));
     scope
 }

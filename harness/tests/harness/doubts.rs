@@ -3,7 +3,7 @@
 use crate::buggy_store::{BuggyStore, EXITS_AFTER_A_RESTART};
 use crate::library::ms;
 use happens_before_test::clients::{Operation, Request, StateMachine, Store, WithClients};
-use happens_before_test::{Cluster, Failure, Harness, Io, Node, NodeId};
+use happens_before_test::{Cluster, Failure, Harness, Io, Node, NodeId, Servers};
 use std::time::Duration;
 
 const CORRECT: u8 = 0;
@@ -96,6 +96,22 @@ fn the_last_power_cut_does_not_hide_a_stuck_server() {
     assert!(failure.shrunk.contains("pause") || failure.shrunk.contains("slow"), "{failure}");
     let tally = never_stuck(test::<CORRECT>()).run();
     assert!(tally.checks().any(|(name, it)| name == "Nobody is stuck" && it.holds == 20));
+}
+
+#[test]
+fn the_end_of_the_clients_is_not_blamed_as_a_fault() {
+    let changes = |last: &mut (StateMachine, u64),
+                   nodes: Servers<'_, WithClients<Server<CORRECT>>>| {
+        let now_us = nodes.world().kernel.now_us;
+        if let Some((_, server)) = nodes.up().find(|(_, it)| it.state != last.0) {
+            *last = (server.state.clone(), now_us);
+        }
+        if now_us < last.1 + 1_000_000 { Ok(()) } else { Err("It is idle.".to_string()) }
+    };
+    let test = test::<CORRECT>().chaos(0..=0, "").eventually_with("It changes", ms(2_000), changes);
+    let failure = test.try_run().expect_err("the clients stop");
+    assert!(failure.shrunk.contains("kill c1"), "{failure}");
+    assert!(!failure.to_string().contains("is killed. *"), "{failure}");
 }
 
 #[test]

@@ -57,6 +57,8 @@ fn a_property_must_be_true_by_its_deadline_and_stay_true() {
 #[test]
 fn replicas_that_differ_only_while_clients_write_have_converged() {
     let test = Harness::<Raft>::new("busy").workload("every 300ms put x").lasting(ms(2_000));
+    // Without the no-op, a new leader applies older entries only after the next write.
+    let test = test.line("set no-op on");
     let test = test.seeds(0..5).eventually("All have the same value", ms(4_000), |nodes| {
         let value = |(id, _)| nodes.world().members.stored_value(id, "x");
         let values: BTreeSet<_> = nodes.up().map(value).collect();

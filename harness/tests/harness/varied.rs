@@ -193,3 +193,49 @@ fn a_setting_is_the_same_throughout_a_run_and_is_reported() {
     let shrunk = failure.try_run().expect_err("some run draws 8").shrunk;
     assert!(shrunk.ends_with("# The seed draws batch = 8.\n"), "{shrunk}");
 }
+
+/// Sends numbered payments, and remembers those that it has received for only half a second.
+#[derive(Debug, Default)]
+struct Account {
+    sent: u64,
+    recent: BTreeMap<(NodeId, u64), Duration>,
+    booked: Vec<(NodeId, u64)>,
+}
+
+impl Node for Account {
+    type Message = u64;
+    type Timer = ();
+
+    fn start(io: &mut Io<Self>) -> Self {
+        io.set_timer(ms(100), ());
+        Account::default()
+    }
+
+    fn on_message(&mut self, from: NodeId, number: u64, io: &mut Io<Self>) {
+        self.recent.retain(|_, received| io.now() < *received + ms(500));
+        if self.recent.insert((from, number), io.now()).is_none() {
+            assert!(!self.booked.contains(&(from, number)), "a payment is booked twice");
+            self.booked.push((from, number));
+        }
+    }
+
+    fn on_timer(&mut self, (): (), io: &mut Io<Self>) {
+        self.sent += 1;
+        io.peers().for_each(|peer| io.send(peer, self.sent));
+        io.set_timer(ms(100), ());
+    }
+}
+
+#[test]
+fn a_warm_run_delivers_a_copy_long_after_its_original() {
+    let test = || {
+        let test = Harness::<Cluster<Account>>::new("payments").line("latency 20ms..40ms");
+        test.chaos(5..=5, "partition link").lasting(ms(4_000)).seeds(0..3)
+    };
+    test().variations(6).run();
+    let failure = test().try_run().expect_err("a copy arrives when its original is forgotten");
+    assert!(failure.replay.contains(".w"), "{failure}");
+    let actions: Vec<&str> = failure.shrunk.lines().filter(|it| it.starts_with("at ")).collect();
+    assert!(actions.len() <= 4 && actions[0].contains("hold copy of"), "{failure}");
+    assert!(failure.to_string().contains("A late copy of"), "{failure}");
+}

@@ -84,7 +84,7 @@ pub fn judge_varied(mut run: Run, scope: Scope) -> (Verdict, String) {
 /// Like [`judge_varied`], for a caller that looks at the run's world afterwards.
 pub fn judge_varied_run(run: &mut Run, scope: Scope) -> (Verdict, String) {
     let mut variation = Variation::new(scope, run.world_mut());
-    let verdict = play(run, |world| variation.react(world, crate::shape_of));
+    let verdict = play(run, |world| variation.react(world, crate::message_type));
     let (text, parsed) = (run.text().to_string(), run.parsed().clone());
     (verdict, variation.scenario(&text, &parsed, run.world_mut()))
 }

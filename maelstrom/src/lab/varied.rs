@@ -3,7 +3,7 @@
 use super::faults::Fault;
 use super::script::ELECTION_TIMEOUT_MAX_MS;
 use super::stages::Stage;
-use happens_before::explore::vary::{Dice, RunNumber, Scope};
+use happens_before::explore::vary::{RunNumber, Sampler, Scope, Stream};
 
 /// The faults begin when the opening is usually over, and last until this many seconds.
 const FROM_S: u64 = 2;
@@ -42,28 +42,28 @@ impl Stage {
         let has_disks = self.settings.contains("disk");
         let seed = number.seed.wrapping_add(OFFSETS[usize::from(has_disks)]);
         let seed = RunNumber { seed, ..number }.scenario_seed();
-        let mut dice = Dice::new(seed, 2);
+        let mut sampler = Sampler::of(seed, Stream::Setup);
         if self.settings.contains("fifo") {
-            let nodes = *dice.pick(&[5, 5, 6, 7]);
+            let nodes = *sampler.pick(&[5, 5, 6, 7]);
             return (self.lines(seed, nodes, self.settings, &[Fault::LaggingFollower]), None);
         }
         let (mut faults, mut disk) = (NETWORK.to_vec(), self.settings);
-        if has_disks && dice.percent(30) {
+        if has_disks && sampler.percent(30) {
             faults.push("crash");
         } else {
             faults.extend(LATENESS);
-            disk = *dice.pick(
+            disk = *sampler.pick(
                 &[disk, "disk 8ms..60ms\n", "disk 8ms..120ms\n"][..if has_disks { 3 } else { 1 }],
             );
             faults.extend(has_disks.then_some("disk slow"));
         }
         // This mode keeps the clients to requests that may be carried out twice.
-        let duplicates = dice.percent(20);
+        let duplicates = sampler.percent(20);
         faults.extend(duplicates.then_some("duplicate"));
         let text = format!(
             "protocol raft-lab\nnodes {}\nseed {seed}\nlatency 2ms..8ms\n{}set clients 6\nset load varied\n\
              set time-limit {UNTIL_S}s\nset faults-until {UNTIL_S}s\n{}end {}s\n",
-            dice.pick(&[3, 3, 3, 3, 4, 5, 5]),
+            sampler.pick(&[3, 3, 3, 3, 4, 5, 5]),
             disk,
             if duplicates { "at 1s tell all duplicate-messages\n" } else { "" },
             UNTIL_S + AUDIT_S,

@@ -2,7 +2,7 @@
 
 use super::script::Probe;
 use crate::request::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED, Request};
-use happens_before::explore::vary::Dice;
+use happens_before::explore::vary::{Sampler, Stream};
 use happens_before::rng::Rng;
 
 const EARLY_CAS: Request = Request::Cas(0, 4, 5);
@@ -44,12 +44,12 @@ impl Load {
         Load { gap_us: 100_000, timeout_us: 400_000, reads_percent: 0, leaders_percent: 0 };
 
     pub fn varied(seed: u64) -> Load {
-        let mut dice = Dice::new(seed, 6);
+        let mut sampler = Sampler::of(seed, Stream::LabClients);
         Load {
-            gap_us: *dice.pick(&[50_000, 100_000, 200_000]),
-            timeout_us: *dice.pick(&[150_000, 400_000, 1_000_000]),
-            reads_percent: *dice.pick(&[0, 0, 50]),
-            leaders_percent: *dice.pick(&[20, 50, 90]),
+            gap_us: *sampler.pick(&[50_000, 100_000, 200_000]),
+            timeout_us: *sampler.pick(&[150_000, 400_000, 1_000_000]),
+            reads_percent: *sampler.pick(&[0, 0, 50]),
+            leaders_percent: *sampler.pick(&[20, 50, 90]),
         }
     }
 }

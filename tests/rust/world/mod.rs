@@ -10,7 +10,7 @@ mod model;
 use crate::play::play;
 use happens_before::process::NodeId;
 use happens_before::run::Run;
-use happens_before::world::TraceEventKind;
+use happens_before::world::{TraceEvent, TraceEventKind};
 use std::vec::Vec;
 
 /// Times of all events of a kind at a node, µs.
@@ -158,4 +158,27 @@ end 700ms";
     assert!(run.without_effect().is_empty(), "{:?}", run.without_effect());
     let unmet: Vec<_> = verdicts.iter().filter(|v| v.formal.is_empty() && v.fails).collect();
     assert!(unmet.is_empty(), "{unmet:#?}");
+}
+
+#[test]
+fn a_held_copy_arrives_after_its_original_and_outlasts_a_partition() {
+    let arrivals = |lines: &str| {
+        let run = play(&format!(
+            "protocol raft\nnodes 3\nlatency 10ms\ndisk 0ms\nat 1ms timeout n1\n{lines}\nend 100ms"
+        ));
+        let first = run
+            .events()
+            .iter()
+            .position(|it| it.what == TraceEventKind::Send && it.peer == NodeId(1));
+        let is_of_first = |it: &&TraceEvent| {
+            it.what == TraceEventKind::Receive && Some(it.cause as usize) == first
+        };
+        run.events().iter().filter(is_of_first).map(|it| it.time_us).collect::<Vec<_>>()
+    };
+    let hold = "at 5ms hold copy of n1->n2 vote-request #1";
+    let deliver = "at 80ms deliver n1->n2 vote-request #1";
+    assert_eq!(arrivals(hold), [11_000]);
+    assert_eq!(arrivals(&format!("{hold}\n{deliver}")), [11_000, 80_000]);
+    let partition = "at 7ms partition n1 | n2 n3\nat 50ms heal";
+    assert_eq!(arrivals(&format!("{hold}\n{partition}\n{deliver}")), [80_000]);
 }

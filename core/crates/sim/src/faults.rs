@@ -210,6 +210,7 @@ impl Action {
             Action::Slew(..) => "slew",
             Action::Network(_, setting) => setting_name(setting)?,
             Action::Fate(fate, _) => fate_name(*fate),
+            Action::HoldCopy(_) => "duplicate",
             Action::Disk(_, fault, _) => match fault {
                 DiskFault::Lies => "disk lies",
                 DiskFault::Fails => "disk fails",

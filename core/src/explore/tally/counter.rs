@@ -231,6 +231,7 @@ fn action_name(action: &Action) -> &'static str {
         Action::Request(..) => "request",
         Action::CutMessages(..) => "cut one kind",
         Action::Fate(fate, _) => fate_name(*fate),
+        Action::HoldCopy(_) => "duplicate",
         Action::Deliver(_) => "deliver",
         Action::Say(..) => "say",
         _ => "other",

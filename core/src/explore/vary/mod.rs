@@ -8,17 +8,19 @@
 //! Changing the number or the order of the draws here changes every varied run.
 
 mod conditions;
-mod dice;
-mod holds;
+mod late_copies;
+mod message_faults;
+mod message_type;
+mod nemesis;
+mod node_faults;
 mod rules;
+mod sampler;
 mod scope;
-mod shape;
-mod strikes;
 mod traffic;
 
-pub use dice::Dice;
+pub use message_type::MessageType;
+pub use sampler::{Sampler, Stream};
 pub use scope::Scope;
-pub use shape::Shape;
 
 use crate::draw::{Purpose, draw};
 use crate::language::{Action, Kind, SCENARIO_LINES_MAX, Scenario, Span};
@@ -31,9 +33,25 @@ use alloc::vec::Vec;
 use core::fmt::{self, Display};
 use core::str::FromStr;
 use happens_before_primitives::order::CompactSort;
-use rules::{Aim, Cue, Effect, Rule};
-use strikes::Faults;
+use late_copies::LateCopies;
+use nemesis::Nemesis;
+use rules::{Fault, Rule, Target, Trigger};
 use traffic::{Sent, Traffic};
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `Sampler`")]
+pub type Dice = Sampler;
+#[doc(hidden)]
+#[deprecated(note = "renamed to `MessageType`")]
+pub type Shape = MessageType;
+
+/// The share of the runs in which outages overlap.
+const OVERLAP_PERCENT: u64 = 30;
+/// The share of the warm runs in which each outage runs its course. In all of them, that would leave too
+/// few changes of leader.
+const FINISH_PERCENT: u64 = 50;
+/// How often a fault at a random time that is meant for the leader does hit it.
+const LEADER_PERCENT: u64 = 80;
 
 /// The number of a run: `18` is the plain run of seed 18, and `18.3` its third varied run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,7 +95,8 @@ impl FromStr for RunNumber {
 /// The faults of one varied run.
 pub struct Variation {
     rules: Vec<Rule>,
-    faults: Faults,
+    late_copies: Option<LateCopies>,
+    nemesis: Nemesis,
     traffic: Traffic,
     /// How many records each server has written.
     written: Vec<u64>,
@@ -92,16 +111,21 @@ impl Variation {
     pub fn new(scope: Scope, world: &mut World) -> Variation {
         let (seed, lines) = (world.kernel.seed, world.plan().at.len());
         let pattern = scope.pattern.unwrap_or(seed);
-        let rules = rules::draw(&scope, &mut Dice::new(pattern, 0));
+        let rules = rules::draw(&scope, &mut Sampler::of(pattern, Stream::Rules));
+        let late_copies = LateCopies::draw(&scope, &mut Sampler::of(pattern, Stream::LateCopies));
         let is_over = scope.from_us >= scope.until_us;
-        let overlaps = Dice::new(pattern, 5).percent(30);
-        let mut faults = Faults::new(scope, overlaps, Dice::new(seed, 1), world);
+        let mut outages = Sampler::of(pattern, Stream::Overlap);
+        let overlap = outages.percent(OVERLAP_PERCENT);
+        let mut nemesis = Nemesis::new(scope, overlap, Sampler::of(seed, Stream::Faults), world);
+        nemesis.finishes_outages = nemesis.scope.is_warm && outages.percent(FINISH_PERCENT);
+        nemesis.outage_notice_us = late_copies.as_ref().map_or(0, |it| it.window_us);
         if !is_over {
-            faults.set_conditions(&mut Dice::new(pattern, 3), world);
+            nemesis.set_conditions(&mut Sampler::of(pattern, Stream::Conditions), world);
         }
         Variation {
             rules,
-            faults,
+            late_copies,
+            nemesis,
             traffic: Traffic::default(),
             written: vec![0; world.kernel.servers.into()],
             events: 0,
@@ -111,24 +135,28 @@ impl Variation {
     }
 
     /// Reacts to what has happened since the last call. Call it before every step.
-    pub fn react(&mut self, world: &mut World, shape_of: impl Fn(&World, &Flight) -> Shape) {
+    pub fn react(&mut self, world: &mut World, type_of: impl Fn(&World, &Flight) -> MessageType) {
         if self.is_over {
             return;
         }
-        for sent in self.new_messages(world, shape_of) {
+        for sent in self.new_messages(world, type_of) {
             if sent.is_rare {
-                self.faults.release_for(&sent, world);
+                self.nemesis.release_for(&sent, world);
             }
-            self.follow(sent.flight.from, Some(&sent), world);
+            if let Some(late_copies) = &mut self.late_copies {
+                late_copies.release_for(&sent);
+            }
+            self.follow_rules(sent.flight.from, Some(&sent), world);
         }
-        for node in self.faults.servers() {
+        for node in self.nemesis.servers() {
             let written = world.kernel.node(node).disk.written;
             if core::mem::replace(&mut self.written[node.index()], written) < written {
-                self.follow(node, None, world);
+                self.follow_rules(node, None, world);
             }
         }
-        self.faults.release_until(world.kernel.now_us, world);
-        self.faults.prevent_storm(world);
+        self.nemesis.release_until(world.kernel.now_us, world);
+        self.release_copies_until(world.kernel.now_us, world);
+        self.nemesis.prevent_storm(world);
         self.follow_clock(world);
     }
 
@@ -136,90 +164,91 @@ impl Variation {
     fn new_messages(
         &mut self,
         world: &World,
-        shape_of: impl Fn(&World, &Flight) -> Shape,
+        type_of: impl Fn(&World, &Flight) -> MessageType,
     ) -> Vec<Sent> {
-        let (kernel, seen) =
-            (&world.kernel, core::mem::replace(&mut self.events, world.kernel.events));
+        let kernel = &world.kernel;
+        let seen = core::mem::replace(&mut self.events, kernel.events);
         let is_new = |it: &&Flight| it.face.send >= seen && it.from.0 < kernel.servers;
         let mut flights: Vec<&Flight> = kernel.flights().filter(is_new).collect();
         flights.order_by_key(|it| it.face.send);
         flights.dedup_by_key(|it| it.face.send);
-        let shape = |flight: &&Flight| {
+        let full_type = |flight: &Flight| {
             // The text of a reply to a client is its data.
             let is_reply = kernel.is_client(flight.to);
-            let shape = if is_reply { Shape::default() } else { shape_of(world, flight) };
-            shape.with(u64::MAX - 1 - u64::from(flight.face.kind) - 256 * u64::from(is_reply))
+            let of_text = if is_reply { MessageType::default() } else { type_of(world, flight) };
+            of_text.with(u64::MAX - 1 - u64::from(flight.face.kind) - 256 * u64::from(is_reply))
         };
-        let shaped: Vec<(&Flight, Shape)> = flights.iter().map(|it| (*it, shape(it))).collect();
-        let silence_us = self.faults.scope.outage_max_us / 8;
-        let note = |&(flight, shape): &(&Flight, Shape)| {
-            let is_broadcast = shaped.iter().any(|(other, other_shape)| {
-                (other.from, *other_shape) == (flight.from, shape)
+        let typed: Vec<_> = flights.into_iter().map(|it| (it, full_type(it))).collect();
+        let silence_us = self.nemesis.scope.outage_max_us / 8;
+        let note = |&(flight, message_type): &(&Flight, MessageType)| {
+            let is_broadcast = typed.iter().any(|(other, other_type)| {
+                (other.from, *other_type) == (flight.from, message_type)
                     && other.to != flight.to
                     && other.to.0 < kernel.servers
             });
-            self.traffic.note(*flight, shape, is_broadcast, silence_us)
+            self.traffic.note(*flight, message_type, is_broadcast, silence_us)
         };
-        shaped.iter().map(note).collect()
+        typed.iter().map(note).collect()
     }
 
     /// Follows the rules for a node that has sent this message, or else has written to its disk.
-    fn follow(&mut self, actor: NodeId, sent: Option<&Sent>, world: &mut World) {
-        let (now_us, faults) = (world.kernel.now_us, &mut self.faults);
+    fn follow_rules(&mut self, source: NodeId, sent: Option<&Sent>, world: &mut World) {
+        let (now_us, nemesis) = (world.kernel.now_us, &mut self.nemesis);
         let receiver =
-            sent.map(|it| it.flight.to).filter(|to| to.0 < world.kernel.servers && *to != actor);
+            sent.map(|it| it.flight.to).filter(|to| to.0 < world.kernel.servers && *to != source);
+        // A message gets at most one fault.
         let mut undisturbed = sent.filter(|it| it.flight.lost.is_none() && receiver.is_some());
         for rule in self.rules.iter_mut().filter(|rule| rule.ready_us <= now_us) {
-            let is_cued =
-                sent.map_or(rule.cue == Cue::Write, |it| rule.is_cued_by(it, &self.traffic));
-            if !is_cued || !faults.dice.percent(rule.chance) {
+            let is_triggered = match sent {
+                Some(sent) => rule.is_triggered_by(sent, &self.traffic),
+                None => rule.trigger == Trigger::Write,
+            };
+            if !is_triggered || !nemesis.sampler.percent(rule.probability_percent) {
                 continue;
             }
-            match rule.effect {
-                Effect::Node(strike, aim) => {
-                    let lag_us = faults.dice.between(0, rule.lag_us);
-                    let (at_us, any) = (faults.round(now_us + lag_us), faults.any_server());
-                    let node = if aim == Aim::Actor { actor } else { receiver.unwrap_or(any) };
-                    faults.strike(strike, node, at_us, rule, world);
-                    rule.ready_us = at_us + faults.dice.between(0, 2 * rule.rest_us);
+            match rule.fault {
+                Fault::Node(fault, target) => {
+                    let delay_us = nemesis.sampler.between(0, rule.delay_max_us);
+                    let at_us = nemesis.round(now_us + delay_us);
+                    let peer = receiver.unwrap_or(nemesis.any_server());
+                    let node = if target == Target::Source { source } else { peer };
+                    nemesis.inject(fault, node, at_us, rule, world);
+                    rule.cool_down(at_us, &mut nemesis.sampler);
                 }
-                Effect::Message(mishap) => {
+                Fault::Message(fault) => {
                     let Some(sent) = undisturbed.take() else { continue };
-                    faults.disturb(mishap, sent, rule.span_us, world);
-                    rule.ready_us = now_us + faults.dice.between(0, 2 * rule.rest_us);
+                    nemesis.disturb(fault, sent, rule.duration_max_us, world);
+                    rule.cool_down(now_us, &mut nemesis.sampler);
                 }
             }
+        }
+        if let (Some(late_copies), Some(sent)) = (&mut self.late_copies, undisturbed) {
+            late_copies.copy(sent, nemesis, world);
         }
     }
 
     /// Adds the lines that are due by the next step.
     fn follow_clock(&mut self, world: &mut World) {
         loop {
-            let (next_us, faults) = (next_step_us(world), &mut self.faults);
-            let rule = self
-                .rules
-                .iter_mut()
-                .filter(|it| it.due_us().is_some())
-                .min_by_key(|it| it.due_us());
-            let at_us =
-                rule.as_ref().and_then(|it| it.due_us()).map_or(u64::MAX, |us| faults.round(us));
-            if let Some(heal_us) = faults.heal_us.take_if(|us| *us <= next_us.min(at_us)) {
+            let (next_us, nemesis) = (next_step_us(world), &mut self.nemesis);
+            let timed = self.rules.iter_mut().filter(|it| it.due_us().is_some());
+            let rule = timed.min_by_key(|it| it.due_us());
+            let due_us = rule.as_ref().and_then(|it| it.due_us());
+            let at_us = due_us.map_or(u64::MAX, |us| nemesis.round(us));
+            if let Some(heal_us) = nemesis.heal_us.take_if(|us| *us <= next_us.min(at_us)) {
                 world.add_line(heal_us, Action::Heal(None));
             } else if let Some(rule) =
-                rule.filter(|_| at_us <= next_us && at_us < faults.scope.until_us)
-                && let Effect::Node(strike, aim) = rule.effect
+                rule.filter(|_| at_us <= next_us && at_us < nemesis.scope.until_us)
+                && let Fault::Node(fault, target) = rule.fault
             {
-                let strike = rule.escalate(strike, &faults.scope, &mut faults.dice);
-                let is_aimed = aim == Aim::Actor && faults.dice.percent(80);
-                let node = self
-                    .traffic
-                    .busiest()
-                    .filter(|_| is_aimed)
-                    .unwrap_or_else(|| faults.any_server());
-                faults.strike(strike, node, at_us, rule, world);
-                rule.ready_us = at_us + faults.dice.between(0, 2 * rule.rest_us);
+                let fault = rule.escalate(fault, &nemesis.scope, &mut nemesis.sampler);
+                let is_aimed = target == Target::Source && nemesis.sampler.percent(LEADER_PERCENT);
+                let leader = self.traffic.likely_leader().filter(|_| is_aimed);
+                let node = leader.unwrap_or_else(|| nemesis.any_server());
+                nemesis.inject(fault, node, at_us, rule, world);
+                rule.cool_down(at_us, &mut nemesis.sampler);
             } else {
-                if next_us >= faults.scope.until_us || world.plan().at.len() >= self.lines_max {
+                if next_us >= nemesis.scope.until_us || world.plan().at.len() >= self.lines_max {
                     self.finish(world);
                 }
                 return;
@@ -227,9 +256,16 @@ impl Variation {
         }
     }
 
+    fn release_copies_until(&mut self, time_us: u64, world: &mut World) {
+        if let Some(late_copies) = &mut self.late_copies {
+            late_copies.release_until(time_us, &self.nemesis, world);
+        }
+    }
+
     fn finish(&mut self, world: &mut World) {
         if !core::mem::replace(&mut self.is_over, true) {
-            self.faults.repair(world);
+            self.nemesis.repair(world);
+            self.release_copies_until(u64::MAX, world);
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::conditions::CONDITIONS;
 use super::rules::RULES_MAX;
+use super::sampler::{Sampler, Stream};
 use crate::declare::Declaration;
 use crate::faults::FAULTS;
 use crate::language::{Chaos, Failures, Kind, LinkSetting, Scenario};
@@ -38,6 +39,8 @@ pub struct Scope {
     pub pattern: Option<u64>,
     /// One bit for each condition and rule that is left out. There are at most [`Scope::PARTS`].
     pub omitted: u32,
+    /// Whether [`warm_up`](Scope::warm_up) has been called.
+    pub(super) is_warm: bool,
 }
 
 impl Scope {
@@ -59,6 +62,7 @@ impl Scope {
             operation: None,
             pattern: None,
             omitted: 0,
+            is_warm: false,
         }
     }
 
@@ -90,6 +94,15 @@ impl Scope {
             scope.forbid_if(true, fixed_by(kind));
         }
         scope
+    }
+
+    /// Makes it the scope of a warm run, whose faults hit a cluster that has state. They begin after a
+    /// calm period, and late copies of messages follow each outage.
+    pub fn warm_up(&mut self, seed: u64) {
+        let period_ms = self.until_us.saturating_sub(self.from_us) / 1_000;
+        let calm_ms = Sampler::of(seed, Stream::WarmUp).between(period_ms / 25, period_ms / 5);
+        self.from_us += 1_000 * calm_ms;
+        self.is_warm = true;
     }
 
     pub(super) fn allows(&self, fault: &str) -> bool {

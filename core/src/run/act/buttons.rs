@@ -134,7 +134,7 @@ impl Run {
                     links.any(|(a, b)| is_open(a, b) || *both && is_open(b, a))
                 }
                 Action::Fate(_, message) => self.is_in_flight(message) || self.is_unsent(message),
-                Action::Deliver(message) => self.is_in_flight(message),
+                Action::HoldCopy(message) | Action::Deliver(message) => self.is_in_flight(message),
                 Action::Adversary(adversary) => self.world.kernel.adversary != *adversary,
                 _ => true,
             }

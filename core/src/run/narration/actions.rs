@@ -168,6 +168,10 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
             "An adversary takes over the network.".into(),
             "It loses no message, but delays those that would lead to a decision.",
         ),
+        Action::HoldCopy(message) => (
+            format!("A copy of {} is held back.", named(message)),
+            "The original arrives as usual, and the copy can arrive at any later time.",
+        ),
         Action::Deliver(message) => (format!("{} is released.", named(message)), ""),
         Action::Fate(fate, message) => return fated(*fate, message),
         _ => return None,

@@ -93,13 +93,20 @@ impl<'a> Phrases<'a> {
         nodes: &[NodeId],
         shown: Option<(EventId, TraceEvent)>,
     ) -> String {
-        if let Action::Fate(fate, name) = action {
+        if let Action::Fate(_, name) | Action::HoldCopy(name) = action {
             let message = match shown {
                 Some((id, it)) if it.what == TraceEventKind::Send => self.message(id, &it),
                 Some((_, it)) if it.what == TraceEventKind::Lost => self.message(it.cause, &it),
+                Some((_, it)) if it.what == TraceEventKind::Receive => {
+                    let sent = self.run.trace.get(it.cause).unwrap_or(it);
+                    return format!("A late copy of {} arrives.", self.message(it.cause, &sent));
+                }
                 _ => actions::named(name),
             };
-            return format!("{message} {}.", actions::fate_words(*fate));
+            return match action {
+                Action::Fate(fate, _) => format!("{message} {}.", actions::fate_words(*fate)),
+                _ => format!("A copy of {message} is held back."),
+            };
         }
         if let Some((id, it)) = shown.filter(|it| it.1.what == TraceEventKind::Told) {
             return self.event(id, &it).unwrap_or_default().0;

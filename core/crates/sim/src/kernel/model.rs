@@ -50,6 +50,7 @@ impl Model {
             | Action::CutMessages(..)
             | Action::Drift(..)
             | Action::Fate(Fate::Drop | Fate::Hold, _)
+            | Action::HoldCopy(_)
             | Action::Disk(_, DiskFault::Slow(_), _) => true,
             Action::Slow(_, by_us, _) => *by_us > 0,
             Action::Network(_, LinkSetting::Loss(ppm)) => *ppm > 0,

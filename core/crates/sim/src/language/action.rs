@@ -86,6 +86,11 @@ pub(crate) fn action(cursor: &mut Cursor) -> ParseResult<Action> {
         "tell" => tell(cursor),
         "traitor" => traitor(cursor),
         "deliver" => Ok(Action::Deliver(message_name(cursor)?)),
+        "hold" if cursor.peek_word(0) == Some("copy") && cursor.peek_word(1) == Some("of") => {
+            cursor.skip();
+            cursor.skip();
+            Ok(Action::HoldCopy(message_name(cursor)?))
+        }
         "drop" | "hold" | "delay" => {
             let (fate, message) = message_fate(cursor, word)?;
             Ok(Action::Fate(fate, message))

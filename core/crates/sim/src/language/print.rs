@@ -315,6 +315,7 @@ impl Display for Action {
             },
             Action::Request(client, call) => write!(f, "{client} {call}"),
             Action::Fate(fate, message) => message_fate(f, *fate, message),
+            Action::HoldCopy(message) => write!(f, "hold copy of {message}"),
             Action::Deliver(message) => write!(f, "deliver {message}"),
             Action::Say(caption) => write!(f, "say {caption}"),
         }

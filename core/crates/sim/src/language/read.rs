@@ -82,8 +82,9 @@ impl Scenario {
 
     /// The time at which the run ends, in µs, or `None` if there is no `end` line.
     pub fn end_us(&self) -> Option<u64> {
-        self.find(|kind| match kind {
-            Kind::End(us) => Some(*us),
+        // A run asks at every step, and this line usually comes after thousands of others.
+        self.statements.iter().rev().find_map(|statement| match statement.kind {
+            Kind::End(us) => Some(us),
             _ => None,
         })
     }

@@ -351,8 +351,9 @@ pub const ACTIONS: &[Meaning] = &[
     entry("drop", &["drop n3->n1 append #4"], "Drops the message.", ""),
     entry(
         "hold",
-        &["hold n3->n1 append #4"],
-        "Keeps the message in the network until `deliver`.",
+        &["hold n3->n1 append #4", "hold copy of n3->n1 append #4"],
+        "Keeps the message in the network until `deliver`. With `copy of`, a message in flight \
+         arrives as usual, and a copy is kept, which outlasts cuts and partitions.",
         "",
     ),
     entry("deliver", &["deliver n3->n1 append #4"], "Delivers a message that was held.", ""),

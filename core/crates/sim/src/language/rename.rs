@@ -38,6 +38,7 @@ impl Action {
             | Action::ChangeDesign(_)
             | Action::Request(..)
             | Action::Fate(..)
+            | Action::HoldCopy(_)
             | Action::Deliver(_)
             | Action::Say(..) => None,
         }
@@ -136,7 +137,9 @@ fn rename_action(action: &mut Action, to: Renaming) -> bool {
             rename_numbered(name, to)
         }
         Action::CutMessages(link, _) => rename_link(link, to),
-        Action::Fate(_, message) | Action::Deliver(message) => rename_link(&mut message.link, to),
+        Action::Fate(_, message) | Action::HoldCopy(message) | Action::Deliver(message) => {
+            rename_link(&mut message.link, to)
+        }
         _ => true,
     }
 }

@@ -152,6 +152,7 @@ pub const SCENARIOS: &[&str] = &[
     "protocol raft # the real one\n# drop one\ndrop n3->n1 append #4 # the fourth\n\
      hold n1->n2 vote-request #1\ndelay n1->n2 append #2 by 50ms\nduplicate n1->n2 append #3\n\
      at 300ms hold n1->n3 heartbeat #9\nat 900ms deliver n1->n3 heartbeat #9\n\
+     at 900ms hold copy of n1->n3 append #2\n\
      at 901ms drop n1->n3 append #1\nat 902ms delay n2->n1 stored #1 by 1ms\n",
     "protocol raft\nat 250us pause n1 for 300ms\nat 1ms pause n1 n2 20ms\nat 2ms pause leader\n\
      at 3ms resume all\nat 4ms kill random\nat 5ms restart n1\nat 6ms cut n1->n2\n\

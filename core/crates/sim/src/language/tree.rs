@@ -277,6 +277,9 @@ pub enum Action {
     Request(Name, OperationCall),
     /// `drop n3->n1 append #4`: applies a fault to a message that is in flight or still to be sent.
     Fate(Fate, MessageName),
+    /// `hold copy of n3->n1 append #4`: lets a message in flight arrive, and holds a copy of it. The copy
+    /// outlasts cuts and partitions.
+    HoldCopy(MessageName),
     /// `deliver n3->n1 append #4`: releases a message that was held.
     Deliver(MessageName),
     /// `say "..." "..."`: shows a caption.

@@ -218,6 +218,7 @@ convert! {
             let message = ast::MessageName { link: link.raise(), kind: kind.clone(), count: 0 };
             ast::Action::Fate(Fate::Drop, message)
         }
+        Action::HoldCopy(message) => text_command(None, format!("{HOLD_COPY}{message}")),
         Action::Set { node, name, value } => text_command(*node, format!("set {name} {value}")),
         Action::ChangeDesign(change) => text_command(None, format!("{DESIGN_MARK}{change}")),
     }
@@ -228,6 +229,7 @@ convert! {
         ast::Action::Fate(Fate::Drop, message) if message.is_whole_kind() => {
             Action::CutMessages(Convert::lower(&message.link, design), message.kind.clone())
         }
+        ast::Action::Tell(_, call) if let Some(action) = lower_held_copy(call) => action,
         ast::Action::Tell(nodes, call) if let Some(action) = lower_setting(nodes, call) => action,
     }
 }
@@ -360,6 +362,17 @@ fn text_line(name: &str, text: String) -> ast::Kind {
 fn text_command(node: Option<Name>, name: String) -> ast::Action {
     let nodes = node.map_or(ast::Selector::All, |node| ast::Selector::Names(vec![node]));
     ast::Action::Tell(nodes, CommandCall { name, arguments: Vec::new() })
+}
+
+/// How the text of an [`Action::HoldCopy`] begins. No command's name has a space.
+const HOLD_COPY: &str = "hold copy of ";
+
+fn lower_held_copy(call: &CommandCall) -> Option<Action> {
+    let text = Some(&call.name).filter(|name| name.starts_with(HOLD_COPY))?;
+    match Dialect::Numbered.kind_of(&format!("at 0s {text}"))? {
+        Kind::At { action, .. } => Some(action),
+        _ => None,
+    }
 }
 
 fn lower_setting(nodes: &ast::Selector, call: &CommandCall) -> Option<Action> {

@@ -102,6 +102,7 @@ impl World {
             }
             Action::CutMessages(link, kind) => self.cut_kind(link, kind),
             Action::Fate(fate, message) => self.apply_fate(*fate, message, line),
+            Action::HoldCopy(message) => self.hold_copy(message),
             Action::Deliver(message) => self.deliver(message),
             Action::Say(..) => Ok(()),
         }

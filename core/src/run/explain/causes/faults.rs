@@ -2,7 +2,7 @@
 
 use super::past::CausalPast;
 use super::{Failure, Recurs};
-use crate::language::{Action, Fate, Kind, Scenario};
+use crate::language::{Action, Fate, Kind, MessageName, Scenario};
 use crate::picture::sequence::NECESSARY;
 use crate::process::NodeId;
 use crate::run::Run;
@@ -58,7 +58,7 @@ pub(super) struct Fault {
 
 impl Fault {
     pub fn is_of_message(&self) -> bool {
-        matches!(self.action, Action::Fate(..))
+        matches!(self.action, Action::Fate(..) | Action::HoldCopy(_))
     }
 
     /// A forced timeout only sets the stage.
@@ -131,6 +131,7 @@ fn applied(run: &Run, scenario: &Scenario, failure: &Failure, past: &CausalPast)
             || effects.iter().any(|(id, it)| it.peer != NO_NODE || past.includes(*id, it));
         let shown_at = match &action {
             Action::Fate(fate, _) => message_of(run, id, &event, *fate, failure.last_cause),
+            Action::HoldCopy(name) => arrival_of_copy(run, id, name, failure.last_cause),
             _ => None,
         };
         let (event, shown_at, need) = (Some(id), shown_at.or(told).or(Some(id)), Need::Untested);
@@ -158,6 +159,22 @@ fn message_of(
             .find(|(_, it)| it.what == TraceEventKind::Lost && it.cause == send)
             .map_or(send, |it| it.0),
     )
+}
+
+/// The event at which the copy that a line holds arrives, if it does so by the event `last`.
+fn arrival_of_copy(run: &Run, line: EventId, name: &MessageName, last: EventId) -> Option<EventId> {
+    let message = run.world().key_of_message(name)?;
+    let (send, _) = run
+        .trace
+        .known(0..line)
+        .filter(|(_, it)| {
+            it.what == TraceEventKind::Send && (it.node.0, it.peer.0, it.sub, it.c) == message
+        })
+        .last()?;
+    let later = run.trace.known(line..last + 1);
+    let mut arrivals =
+        later.filter(|(_, it)| it.what == TraceEventKind::Receive && it.cause == send);
+    arrivals.nth(1).map(|(id, _)| id)
 }
 
 /// The faults of the network that apply from the start, such as a rate of loss.

@@ -3,6 +3,7 @@
 use crate::kernel::guests;
 use crate::language::{LinkSetting, Range, Spread};
 use crate::process::NodeId;
+use crate::trace::EventId;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 use litemap::LiteMap;
@@ -73,6 +74,8 @@ pub struct Links {
     pub(crate) is_exponential: bool,
     /// Whether a message that `hold` has stopped survives a later cut of its link.
     pub(crate) spares_held: bool,
+    /// The events that have sent the messages of which `hold copy of` holds a copy.
+    pub(crate) copied: Vec<EventId>,
     /// Whether some messages take longer because they cross between a design's regions.
     pub(crate) has_regions: bool,
     /// Whether the cuts and clogs are in ascending order, and not in that of their faults. One fault
@@ -101,6 +104,7 @@ impl Links {
             direct_from: u16::MAX,
             is_exponential: false,
             spares_held: false,
+            copied: Vec::new(),
             has_regions: false,
             is_sorted: false,
         }

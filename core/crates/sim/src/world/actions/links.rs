@@ -224,7 +224,8 @@ impl World {
     pub(in crate::world) fn lose_severed_flights(&mut self) {
         let links = &self.kernel.links;
         let severed = self.kernel.find_flights(|flight| {
-            let is_spared = links.spares_held && flight.held == Some(Held::ByLine);
+            let is_spared = flight.held == Some(Held::ByLine)
+                && (links.spares_held || links.copied.contains(&flight.face.send));
             !is_spared && !links.carries(flight.from, flight.to, flight.face.kind)
         });
         for slot in severed {

@@ -4,7 +4,7 @@ use super::{LineId, Outcome};
 use crate::language::{Fate, MessageName};
 use crate::process::NodeId;
 use crate::world::jobs::{Configuration, Stepping};
-use crate::world::{Held, Loss, PlannedFate, Skip, TraceEvent, TraceEventKind, World};
+use crate::world::{Flight, Held, Loss, PlannedFate, Skip, TraceEvent, TraceEventKind, World};
 use alloc::vec::Vec;
 
 impl World {
@@ -62,6 +62,23 @@ impl World {
                 }
             }
         }
+        Ok(())
+    }
+
+    /// Adds a held copy of a message in flight.
+    pub(super) fn hold_copy(&mut self, name: &MessageName) -> Outcome {
+        let message = self.key_of_message(name).ok_or((Skip::NoMessage, None))?;
+        let slots = self.flights_matching(message);
+        let mut flights = slots.into_iter().filter_map(|slot| self.kernel.flight(slot));
+        let original = flights.find(|flight| flight.lost.is_none());
+        let original = *original.ok_or((Skip::NoMessage, Some(NodeId(message.1))))?;
+        self.kernel.digest(&(self.kernel.now_us, Fate::Duplicate, Fate::Hold, message));
+        self.members.duplicate_message(original.payload);
+        self.kernel.launch(&Flight { held: Some(Held::ByLine), ..original });
+        let mut copied = core::mem::take(&mut self.kernel.links.copied);
+        copied.retain(|send| self.kernel.flights().any(|flight| flight.face.send == *send));
+        copied.push(original.face.send);
+        self.kernel.links.copied = copied;
         Ok(())
     }
 

@@ -5,18 +5,49 @@ use crate::rng::Rng;
 use alloc::vec::Vec;
 use core::ops::{Deref, DerefMut};
 
-/// A generator with the distributions that varied runs need.
-pub struct Dice(Rng);
+/// What a sampler decides. Each has a stream of its own, so more draws for one leave the others as
+/// they are. The numbers are part of every varied run's scenario, and must not change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Stream {
+    /// Which rules a run has.
+    Rules = 0,
+    /// When and where the rules act.
+    Faults = 1,
+    /// The size of the cluster, and its workload.
+    Setup = 2,
+    /// The network and the disks.
+    Conditions = 3,
+    /// What to leave out in an attempt to fail more simply.
+    Retry = 4,
+    /// Whether outages overlap, and whether they run their course.
+    Overlap = 5,
+    /// The pace and the aim of the Raft lab's clients.
+    LabClients = 6,
+    /// How long a warm run is calm before its faults begin.
+    WarmUp = 7,
+    /// The rule for late copies.
+    LateCopies = 8,
+}
 
-impl Dice {
+/// A generator with the distributions that varied runs need.
+pub struct Sampler(Rng);
+
+impl Sampler {
     /// One stream of a run's choices. Neither `chaos` nor the simulator uses these streams.
-    pub fn new(seed: u64, stream: u64) -> Dice {
-        Dice(Rng::new(seed, Purpose::Generate, (1 << 32) + stream))
+    pub fn of(seed: u64, stream: Stream) -> Sampler {
+        Sampler::new(seed, stream as u64)
+    }
+
+    /// The released form of [`Sampler::of`], which takes the stream's number.
+    #[doc(hidden)]
+    pub fn new(seed: u64, stream: u64) -> Sampler {
+        Sampler(Rng::new(seed, Purpose::Generate, (1 << 32) + stream))
     }
 
     /// A number from `low..=high`, of which each doubling is equally likely. That suits a time that has
     /// to match a timeout which is not known.
-    pub fn scale(&mut self, low: u64, high: u64) -> u64 {
+    pub fn log_uniform(&mut self, low: u64, high: u64) -> u64 {
         let (low, high) = (low.clamp(1, high.max(1)), high.max(1));
         loop {
             let from = low << self.between(0, (high / low).ilog2().into());
@@ -25,6 +56,12 @@ impl Dice {
                 return drawn;
             }
         }
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `log_uniform`")]
+    pub fn scale(&mut self, low: u64, high: u64) -> u64 {
+        self.log_uniform(low, high)
     }
 
     /// These items in a random order.
@@ -46,7 +83,7 @@ impl Dice {
     }
 }
 
-impl Deref for Dice {
+impl Deref for Sampler {
     type Target = Rng;
 
     fn deref(&self) -> &Rng {
@@ -54,7 +91,7 @@ impl Deref for Dice {
     }
 }
 
-impl DerefMut for Dice {
+impl DerefMut for Sampler {
     fn deref_mut(&mut self) -> &mut Rng {
         &mut self.0
     }

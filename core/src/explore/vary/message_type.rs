@@ -9,32 +9,32 @@ const WORDS_MAX: usize = 16;
 /// The type of a message, as far as its text shows it: the words in it, whatever the numbers are. So
 /// a granted vote differs from a refused one, and an append with entries from one without.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Shape {
+pub struct MessageType {
     pub(super) hash: u64,
     /// A Bloom filter of the words.
     words: u128,
 }
 
-impl Shape {
-    /// The shape of a message's text. That of a text without words is its approximate length.
-    pub fn of(text: fmt::Arguments<'_>) -> Shape {
+impl MessageType {
+    /// The type of a message's text. That of a text without words is its approximate length.
+    pub fn of(text: fmt::Arguments<'_>) -> MessageType {
         let mut reader = Reader::default();
         _ = write!(reader, "{text} ");
         let words = &reader.words[..reader.count];
         let size = [reader.length.pow(2).ilog2().into()];
         let words = if words.is_empty() { &size } else { words };
-        words.iter().fold(Shape::default(), |shape, word| shape.with(*word))
+        words.iter().fold(MessageType::default(), |so_far, word| so_far.with(*word))
     }
 
     /// Adds a word, by its number.
-    pub(super) fn with(self, word: u64) -> Shape {
+    pub(super) fn with(self, word: u64) -> MessageType {
         let hash = mix(word);
         let bits = 1 << (hash % 128) | 1 << (hash / 128 % 128);
-        Shape { hash: self.hash.wrapping_add(hash), words: self.words | bits }
+        MessageType { hash: self.hash.wrapping_add(hash), words: self.words | bits }
     }
 
     /// Whether it has all the words of another, as an append with entries has those of a heartbeat.
-    pub(super) fn extends(self, other: Shape) -> bool {
+    pub(super) fn extends(self, other: MessageType) -> bool {
         other.words & !self.words == 0
     }
 }
@@ -74,18 +74,18 @@ impl Write for Reader {
 mod tests {
     use super::*;
 
-    fn shape(text: &str) -> Shape {
-        Shape::of(format_args!("{text}"))
+    fn type_of(text: &str) -> MessageType {
+        MessageType::of(format_args!("{text}"))
     }
 
     #[test]
     fn words_tell_messages_apart_and_numbers_do_not() {
-        let vote = shape("Vote { term: 3, from: n1, granted: true }");
-        assert_eq!(vote, shape("Vote { term: 41, from: n2, granted: true }"));
-        assert_ne!(vote, shape("Vote { term: 3, from: n1, granted: false }"));
-        let heartbeat = shape(r#"{"type":"append","entries":[]}"#);
-        let append = shape(r#"{"type":"append","entries":[{"key":1}]}"#);
-        assert_eq!(append, shape(r#"{"type":"append","entries":[{"key":1},{"key":2}]}"#));
+        let vote = type_of("Vote { term: 3, from: n1, granted: true }");
+        assert_eq!(vote, type_of("Vote { term: 41, from: n2, granted: true }"));
+        assert_ne!(vote, type_of("Vote { term: 3, from: n1, granted: false }"));
+        let heartbeat = type_of(r#"{"type":"append","entries":[]}"#);
+        let append = type_of(r#"{"type":"append","entries":[{"key":1}]}"#);
+        assert_eq!(append, type_of(r#"{"type":"append","entries":[{"key":1},{"key":2}]}"#));
         assert!(
             append.extends(heartbeat) && !heartbeat.extends(append) && !vote.extends(heartbeat)
         );
@@ -93,7 +93,7 @@ mod tests {
 
     #[test]
     fn bytes_are_told_apart_by_their_length() {
-        assert_eq!(shape("[1, 2, 3]"), shape("[7, 8, 9]"));
-        assert_ne!(shape("[1, 2, 3]"), shape("[1, 2, 3, 4, 5, 6, 7]"));
+        assert_eq!(type_of("[1, 2, 3]"), type_of("[7, 8, 9]"));
+        assert_ne!(type_of("[1, 2, 3]"), type_of("[1, 2, 3, 4, 5, 6, 7]"));
     }
 }
