@@ -72,6 +72,7 @@ const REFERENCE = [
     item("Real processes", "/reference/test-a-program-with-maelstroms-command-line"),
     item("Virtual time", "/reference/test-a-program-in-virtual-time"),
     item("The search for bugs", "/reference/how-the-search-finds-bugs"),
+    item("Bugs in published libraries", "/reference/bugs-in-published-libraries"),
     item("JavaScript nodes", "/reference/javascript-nodes"),
     item("WASI nodes", "/reference/wasi-nodes"),
     item("The Raft lab", "/reference/raft-lab"),

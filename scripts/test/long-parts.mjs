@@ -176,6 +176,7 @@ export const LONG_PARTS = [
         "examples/foca",
         "examples/stores",
         "examples/tokio",
+        "tests/libraries/current",
         "tests/libraries/fixed",
         "tests/libraries/planted",
       ].map(outsideWorkspace),

@@ -1,0 +1,14 @@
+//! Tests of published libraries at their current releases. `docs/reference/bugs-in-published-libraries.md`
+//! lists what they have found.
+
+#![allow(clippy::disallowed_types, reason = "some libraries take their time as an `Instant`")]
+
+mod cola;
+mod hyparview;
+mod renet;
+mod reproductions;
+mod sctp_proto;
+mod simple_raft;
+mod smoltcp;
+mod tikv;
+mod viewstamped_replication;
