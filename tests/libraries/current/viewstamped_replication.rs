@@ -144,7 +144,7 @@ impl fmt::Debug for Server {
 }
 
 #[test]
-fn a_primary_commits_an_operation_that_it_lacks() {
+fn a_primary_panics_after_a_view_change() {
     let test = Harness::<WithClients<Server>>::new("viewstamped-replication");
     let test = test.chaos(5..=5, "partition pause clock link").shrinking(Duration::ZERO);
     let failure = test.try_run().expect_err("it panics");

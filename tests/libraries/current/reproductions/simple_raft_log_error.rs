@@ -30,9 +30,9 @@ struct Constant(u32);
 #[rustfmt::skip]
 impl RngCore for Constant {
     fn next_u32(&mut self) -> u32 { self.0 }
-    fn next_u64(&mut self) -> u64 { unimplemented!() }
-    fn fill_bytes(&mut self, _: &mut [u8]) { unimplemented!() }
-    fn try_fill_bytes(&mut self, _: &mut [u8]) -> Result<(), Error> { unimplemented!() }
+    fn next_u64(&mut self) -> u64 { self.0.into() }
+    fn fill_bytes(&mut self, bytes: &mut [u8]) { bytes.fill(self.0 as u8) }
+    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Error> { self.fill_bytes(bytes); Ok(()) }
 }
 
 type Node = RaftNode<Log, Constant, usize>;
