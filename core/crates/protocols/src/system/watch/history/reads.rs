@@ -89,13 +89,13 @@ impl Teller<'_, '_> {
         let write = self.write;
         let copied =
             story.first(|it| (it.deed, it.node, it.request) == (Deed::Copied, seen.node, write));
-        let lag = copied.map(|(_, it)| duration_text(it.time_us - stored.time_us));
-        let label = lag.as_ref().map_or("not yet".into(), |it| format!("{it} late"));
-        story.arrows.push(((stored.node.0, moment), (lane, copied.map(|it| it.0)), label));
-        match lag {
-            Some(lag) => format!("{name} got the write {lag} after the primary."),
-            None => format!("{name} had not received the write yet."),
-        }
+        // An arrow without an end would say that the write was lost, but it may be on its way.
+        let Some((arrived, copy)) = copied else {
+            return format!("{name} had not received the write yet.");
+        };
+        let lag = duration_text(copy.time_us - stored.time_us);
+        story.arrows.push(((stored.node.0, moment), (lane, Some(arrived)), format!("{lag} late")));
+        format!("{name} got the write {lag} after the primary.")
     }
 
     fn at_cache(&mut self, seen: Sighting, depth: usize) -> String {
