@@ -25,7 +25,7 @@ runs:
         mkdir -p "$RUNNER_TEMP/happens-before/bin"
         cd "$RUNNER_TEMP/happens-before/bin"
         if curl --fail --silent --show-error --location --retry 3 --output ../release.tar.gz "$url" &&
-          tar -xzf ../release.tar.gz && ./happens-before --version; then
+          tar -xzf ../release.tar.gz --strip-components=1 && ./happens-before --version; then
           echo "found=true" >> "$GITHUB_OUTPUT"
         else
           echo "::notice::There is no usable command at $url, so the action compiles one."

@@ -8,6 +8,7 @@ import { linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { writeArchive } from "../scripts/build/release-files.mjs";
 import { ROOT } from "../scripts/lib/stages.mjs";
 import { pageWithProgram } from "./own-node.mjs";
 
@@ -77,7 +78,7 @@ async function checkRelease() {
   const archive = (platform) => join(folder, `happens-before-${version}-${platform}.tar.gz`);
   const bin = join(place, "happens-before/bin");
   mkdirSync(folder, { recursive: true });
-  assert.equal(spawnSync("tar", ["-czf", archive("linux-x64"), "-C", bin, "."]).status, 0);
+  writeArchive(bin, folder, `happens-before-${version}-linux-x64`);
   for (const platform of ["darwin-arm64", "win32-x64"])
     linkSync(archive("linux-x64"), archive(platform));
   writeFileSync(archive("linux-arm64"), "not an archive");

@@ -1,6 +1,6 @@
 // Packs what has been built into the files of a release: the npm package, the crates, and a wheel
 // and an archive of the command for each platform in bin/.
-import { copyFileSync, mkdirSync, readdirSync, rmSync } from "node:fs";
+import { copyFileSync, cpSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Failure, ROOT, run } from "../lib/stages.mjs";
 import { TARGET_DIR } from "./wasm-build.mjs";
@@ -60,9 +60,20 @@ function packPlatform(platform, folder, version) {
       HAPPENS_BEFORE_WHEEL_TAG: tag,
     },
   );
-  const binaries = join(PACKAGE, "bin", platform);
-  const archive = join(folder, `happens-before-${version}-${platform}.tar.gz`);
-  const licences = ["-C", PACKAGE, "LICENSE-APACHE", "LICENSE-MIT"];
-  const notices = ["-C", join(ROOT, "sandbox"), "quickjs/LICENSE", "quickjs/NOTICE"];
-  run("tar", ["-czf", archive, "-C", binaries, ...readdirSync(binaries), ...licences, ...notices]);
+  writeArchive(join(PACKAGE, "bin", platform), folder, `happens-before-${version}-${platform}`);
+}
+
+/**
+ * Packs a command with its licences into `NAME.tar.gz`. They unpack into the folder `NAME`, so that
+ * they overwrite none of the user's files.
+ * @param {string} binaries The command's folder. @param {string} folder @param {string} name
+ */
+export function writeArchive(binaries, folder, name) {
+  const top = join(folder, name);
+  cpSync(binaries, top, { recursive: true });
+  for (const file of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(join(ROOT, file), join(top, file));
+  for (const file of ["quickjs/LICENSE", "quickjs/NOTICE"])
+    cpSync(join(ROOT, "sandbox", file), join(top, file));
+  run("tar", ["-czf", `${top}.tar.gz`, "-C", folder, name]);
+  rmSync(top, { recursive: true });
 }

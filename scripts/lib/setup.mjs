@@ -9,6 +9,11 @@ import { Failure, output, run, runAsync } from "./stages.mjs";
 
 /** @typedef {import("./stages.mjs").Stage} Stage */
 
+// npm hands its settings down to scripts as environment variables. npm 11 then takes a user's own
+// `allow-scripts` for a flag, which `npm ci` refuses. Our installs run no scripts anyway.
+for (const name of Object.keys(process.env))
+  if (/^npm_config_allow[-_]scripts$/i.test(name)) delete process.env[name];
+
 function rust() {
   if (output("rustup", ["--version"]) === undefined) {
     throw new Failure(

@@ -43,11 +43,16 @@ function lowerPriority({ pid }) {
 /**
  * As `run`, but other work goes on meanwhile. A command that `yields` gets what that work leaves of
  * the processor.
- * @param {string} command @param {string[]} args @param {{ yields?: boolean }} [options]
+ * @param {string} command @param {string[]} args
+ * @param {{ yields?: boolean, env?: Record<string, string> }} [options]
  * @returns {Promise<void>}
  */
-export function runAsync(command, args, { yields = false } = {}) {
-  const child = spawn(command, args, { cwd: ROOT, stdio: ["ignore", "inherit", "inherit"] });
+export function runAsync(command, args, { yields = false, env = {} } = {}) {
+  const child = spawn(command, args, {
+    cwd: ROOT,
+    stdio: ["ignore", "inherit", "inherit"],
+    env: { ...process.env, ...env },
+  });
   if (yields) lowerPriority(child);
   const stop = () => void child.kill();
   process.once("exit", stop);

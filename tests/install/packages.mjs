@@ -1,7 +1,7 @@
 // Builds the files of a release for this machine, and installs from them with npm, pip and cargo.
 // Needs the built site.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildCommand } from "../../scripts/build/command.mjs";
 import { CRATES, writeReleaseFiles } from "../../scripts/build/release-files.mjs";
@@ -45,14 +45,17 @@ function checkCrates() {
 }
 
 function checkArchive() {
-  run("tar", ["-xzf", fileEnding(`${process.platform}-${process.arch}.tar.gz`), "-C", files]);
-  checkJavaScript(files, [join(files, "happens-before")]);
-  checkLicences(files);
-  assert.match(
-    readFileSync(join(files, "quickjs/LICENSE"), "utf8"),
-    /Permission is hereby granted/,
-  );
-  assert.match(readFileSync(join(files, "quickjs/NOTICE"), "utf8"), /Fabrice Bellard/);
+  const name = `happens-before-${version}-${process.platform}-${process.arch}`;
+  const project = mkdtempSync(join(scratch, "archive-"));
+  run("tar", ["-xzf", join(files, `${name}.tar.gz`), "-C", project]);
+  assert.deepEqual(readdirSync(project), [name]);
+  const folder = join(project, name);
+  const read = (file) => readFileSync(join(folder, file), "utf8");
+  checkJavaScript(project, [join(folder, "happens-before")]);
+  checkLicences(folder);
+  assert.match(read("LICENSE-MIT"), /Permission is hereby granted/);
+  assert.match(read("quickjs/LICENSE"), /Permission is hereby granted/);
+  assert.match(read("quickjs/NOTICE"), /Fabrice Bellard/);
 }
 
 // Cargo compiles the protocols again for each crate that it packs, and runs none of those builds.
