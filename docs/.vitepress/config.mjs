@@ -69,8 +69,7 @@ const REFERENCE = [
   ]),
   folded("Programs", [
     item("Bring your own node", "/reference/bring-your-own-node"),
-    item("Real processes", "/reference/test-a-program-with-maelstroms-command-line"),
-    item("Virtual time", "/reference/test-a-program-in-virtual-time"),
+    item("Maelstrom's command line", "/reference/test-a-program-with-maelstroms-command-line"),
     item("The search for bugs", "/reference/how-the-search-finds-bugs"),
     item("Bugs in published libraries", "/reference/bugs-in-published-libraries"),
     item("JavaScript nodes", "/reference/javascript-nodes"),
@@ -81,13 +80,7 @@ const REFERENCE = [
     item("Checking histories", "/reference/checking-histories"),
     item("Logs with vector clocks", "/reference/logs-with-vector-clocks"),
   ]),
-  folded("Rust", [
-    item("Clocks", "/reference/clocks-in-rust"),
-    item("Quorums", "/reference/quorum-library"),
-    item("CRDTs and Merkle trees", "/reference/crdts-and-merkle-trees-in-rust"),
-    item("Fencing", "/reference/fencing-in-rust"),
-    item("Failure detectors", "/reference/failure-detectors"),
-  ]),
+  item("Rust libraries", "/reference/rust-libraries"),
 ];
 
 const FOR_CONTRIBUTORS = [

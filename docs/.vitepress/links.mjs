@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { addresses } from "../../scripts/lib/addresses.mjs";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
+import { rustModule } from "./moves.mjs";
 import { BASE } from "./relative.mjs";
 import { protocolIn } from "../../web/shared/scenario-source.js";
 
@@ -21,6 +22,13 @@ function referencePage(href) {
   const scenarios = new URL(`../../${folder}/scenarios/`, import.meta.url);
   const text = readFileSync(new URL(readdirSync(scenarios)[0] ?? "", scenarios), "utf8");
   return `/protocols/${protocolIn(text)}.md${anchor}`;
+}
+
+/** The Rust documentation of a module, if a link leads to its source. @param {string} href */
+function rustPage(href) {
+  const source = /^(?:\.\.\/)+core\/crates\/primitives\/src\/(\w+)(?:\/mod)?\.rs$/;
+  const name = source.exec(href)?.[1];
+  return name === undefined ? undefined : `${BASE}${rustModule(name)}.html`;
 }
 
 /** Link attributes for inline code, if any. @param {string} code @param {string} before */
@@ -46,9 +54,12 @@ export function links(markdown) {
         inside += token.nesting * Number(token.type.startsWith("link"));
         const href = token.type === "link_open" ? (token.attrGet("href") ?? "") : "";
         const up = /^(?:\.\.\/)+/.exec(href)?.[0] ?? "";
-        const page = referencePage(href);
+        const [page, api] = [referencePage(href), rustPage(href)];
         if (page !== undefined) token.attrSet("href", page);
-        else if (up.length / 3 === depth) {
+        else if (api !== undefined) {
+          token.attrSet("href", api);
+          token.attrSet("target", "_self");
+        } else if (up.length / 3 === depth) {
           const rest = href.slice(up.length);
           token.attrSet("href", rest ? `${repository}/blob/main/${rest}` : `${BASE}../`);
           // With no repository to link to, the reader is told where the file is.

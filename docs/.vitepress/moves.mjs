@@ -1,15 +1,20 @@
 // Where the pages and sections of released sites are now. An address is a path in docs/ without `.md`.
 
+/** The address of a module's Rust documentation. @param {string} name */
+export const rustModule = (name) => `api/rust/happens_before_primitives/${name}/index`;
+
+const MAELSTROM = "reference/test-a-program-with-maelstroms-command-line";
+
 /** For each former page, where it is now.
  * @type {Record<string, string>} */
 export const MOVED_PAGES = {
   build: "guides/test-any-program-or-history",
   captions: "reference/captions-and-buttons",
-  clocks: "reference/clocks-in-rust",
+  clocks: rustModule("clocks"),
   command: "reference/command",
   comparing: "reference/comparing-protocols",
   contributing: "contributing/index",
-  crdts: "reference/crdts-and-merkle-trees-in-rust",
+  crdts: rustModule("crdt"),
   "design-answers": "reference/answers-about-a-design",
   "design-editor": "reference/design-editor",
   "design-language": "reference/design-language",
@@ -17,8 +22,8 @@ export const MOVED_PAGES = {
   embedding: "reference/embedding",
   exploring: "reference/searching-and-shrinking",
   exports: "reference/pictures-and-exports",
-  "failure-detection": "reference/failure-detectors",
-  fencing: "reference/fencing-in-rust",
+  "failure-detection": rustModule("detect"),
+  fencing: rustModule("fencing"),
   histories: "reference/checking-histories",
   install: "reference/installing",
   javascript: "reference/javascript-package",
@@ -27,13 +32,13 @@ export const MOVED_PAGES = {
   limits: "reference/limits",
   load: "reference/systems-under-load",
   logs: "reference/logs-with-vector-clocks",
-  maelstrom: "reference/test-a-program-with-maelstroms-command-line",
+  maelstrom: MAELSTROM,
   narration: "contributing/narration",
   offline: "reference/offline-use-and-updates",
   "own-node": "reference/bring-your-own-node",
   "own-node-javascript": "reference/javascript-nodes",
   "own-system": "guides/design-a-system",
-  quorums: "reference/quorum-library",
+  quorums: rustModule("quorum"),
   "raft-lab": "reference/raft-lab",
   reference: "reference/index",
   releasing: "contributing/making-a-release",
@@ -46,10 +51,17 @@ export const MOVED_PAGES = {
   understand: "guides/learn-and-teach",
   upgrading: "reference/upgrading",
   verdicts: "reference/verdicts",
-  "virtual-time": "reference/test-a-program-in-virtual-time",
+  "virtual-time": MAELSTROM,
   wasi: "reference/wasi-nodes",
   why: "reference/explanations",
   write: "guides/put-a-run-into-your-docs",
+
+  "reference/clocks-in-rust": rustModule("clocks"),
+  "reference/crdts-and-merkle-trees-in-rust": rustModule("crdt"),
+  "reference/failure-detectors": rustModule("detect"),
+  "reference/fencing-in-rust": rustModule("fencing"),
+  "reference/quorum-library": rustModule("quorum"),
+  "reference/test-a-program-in-virtual-time": MAELSTROM,
 
   gossip: "protocols/gossip",
   locks: "protocols/lock",
@@ -68,10 +80,41 @@ export const FORMER_CHAPTER = {
   "16-raft-lab": "14-raft-lab",
 };
 
+// These pages have moved twice, so their sections have two former addresses.
+const CLOCKS = {
+  "clocks-in-rust": "",
+  "logical-clocks": "#choosing-a-clock",
+  "timestamps-for-any-run": "reference/command#scenarios",
+};
+const CRDTS = {
+  "crdts-and-merkle-trees-in-rust": "",
+  "sending-states": "#sending-states-or-operations",
+  "sending-operations": "#sending-states-or-operations",
+  "merkle-trees": rustModule("merkle"),
+};
+const DETECTORS = {
+  "failure-detectors": "",
+  "the-rust-types": "",
+  "choosing-a-timeout": "reference/rust-libraries",
+};
+const FENCING = { "fencing-in-rust": "", tokens: "", "the-store": "" };
+const QUORUMS = { "the-quorum-library": "", "methods-of-quorums": "" };
+const VIRTUAL_TIME = {
+  "test-a-program-in-virtual-time": "",
+  flags: "#in-virtual-time",
+  "a-scenario-with-a-module": "reference/bring-your-own-node#a-scenario-with-a-module",
+};
+
 /** For each former page, its anchors that the new page lacks. Each leads to `#anchor` on the new
  * page, to the top of that page (""), or to another address.
  * @type {Record<string, Record<string, string>>} */
 export const MOVED_SECTIONS = {
+  "reference/clocks-in-rust": CLOCKS,
+  "reference/crdts-and-merkle-trees-in-rust": CRDTS,
+  "reference/failure-detectors": DETECTORS,
+  "reference/fencing-in-rust": FENCING,
+  "reference/quorum-library": QUORUMS,
+  "reference/test-a-program-in-virtual-time": VIRTUAL_TIME,
   build: {
     "test-your-own-system": "",
     "a-history-from-elsewhere": "#a-recorded-history",
@@ -82,13 +125,15 @@ export const MOVED_SECTIONS = {
     "a-question-about-a-known-protocol": "reference/searching-and-shrinking",
   },
   clocks: {
+    ...CLOCKS,
     "which-one": "#choosing-a-clock",
     "what-can-go-wrong": "#choosing-a-clock",
-    "stamps-on-any-run": "#timestamps-for-any-run",
+    "stamps-on-any-run": "reference/command#scenarios",
     "the-protocol-clocks": "protocols/clocks",
     "how-it-is-tested": "",
   },
   crdts: {
+    ...CRDTS,
     "how-it-is-tested": "",
   },
   embedding: {
@@ -108,13 +153,15 @@ export const MOVED_SECTIONS = {
     "look-at-a-trace": "reference/systems-under-load#look-at-a-trace",
   },
   "failure-detection": {
+    ...DETECTORS,
     "failure-detection-who-is-dead-and-who-says-so": "",
-    "the-data-types": "#the-rust-types",
+    "the-data-types": "",
     "the-protocol": "protocols/detector",
-    "what-a-timeout-costs": "#choosing-a-timeout",
+    "what-a-timeout-costs": "reference/rust-libraries",
     "what-is-checked": "protocols/detector#how-it-is-checked",
   },
   fencing: {
+    ...FENCING,
     "tokens-leases-and-a-fenced-store": "",
     "what-can-go-wrong-and-where-it-is-shown": "#common-bugs",
     "how-it-is-tested": "",
@@ -156,7 +203,7 @@ export const MOVED_SECTIONS = {
     parameters: "",
     "what-is-promised": "#what-it-guarantees",
     stories: "",
-    mistakes: "reference/fencing-in-rust#common-bugs",
+    mistakes: `${rustModule("fencing")}#common-bugs`,
     redlock: "protocols/redlock",
     "how-it-is-tested": "contributing/what-is-tested#every-protocol",
   },
@@ -174,6 +221,7 @@ export const MOVED_SECTIONS = {
     "design-your-own-system": "",
   },
   quorums: {
+    ...QUORUMS,
     quorums: "",
     "when-to-use-it": "",
     "what-there-is": "#quorum-systems",
@@ -187,7 +235,7 @@ export const MOVED_SECTIONS = {
     "replicated-registers-abd-and-dynamo": "",
     "when-to-use-which": "",
     "what-holds-when": "protocols/dynamo#what-the-checks-mean",
-    "r-w-n-is-not-enough": "reference/quorum-library#common-bugs",
+    "r-w-n-is-not-enough": `${rustModule("quorum")}#common-bugs`,
     "cap-as-a-switch": "course/3-replication/60-cap",
     "what-can-go-wrong": "",
     "where-it-is-simpler-than-the-paper": "#what-it-simplifies",
@@ -227,7 +275,7 @@ export const MOVED_SECTIONS = {
   time: {
     "physical-clocks": "",
     "in-a-scenario": "reference/scenario-language#actions",
-    "asking-for-the-time": "reference/clocks-in-rust#clock-synchronization",
+    "asking-for-the-time": `${rustModule("clocks")}#clock-synchronization`,
     "led-by-others-ntp": "",
     "last-write-wins": "protocols/lww",
     "intervals-and-commit-wait": "protocols/commit-wait",
@@ -270,6 +318,7 @@ export const MOVED_SECTIONS = {
     javascript: "#javascript-and-python",
     python: "#javascript-and-python",
   },
+  "virtual-time": VIRTUAL_TIME,
   why: {
     "why-and-why-not": "",
   },

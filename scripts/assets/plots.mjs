@@ -1,10 +1,10 @@
 // `node scripts/assets/plots.mjs`: measures what a failure detector's timeout costs and rewrites
-// the table and the plot of docs/reference/failure-detectors.md.
+// the table and the plot of bench/SCORES.md.
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 
-const PAGE = "docs/reference/failure-detectors.md";
-const PICTURE = "docs/reference/failure-detectors.svg";
+const PAGE = "bench/SCORES.md";
+const PICTURE = "bench/failure-detectors.svg";
 const TEST = "a_longer_timeout_errs_less_and_notices_later";
 
 /** One measurement. @typedef {{ detector: string, setting: string, wrong: number, delay: number }} Row */

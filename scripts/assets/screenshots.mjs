@@ -35,6 +35,7 @@ const SHOTS = [
     theme: "dark",
     window: { width: 1600, height: 1000 },
   },
+  { file: "editor", run: "three-tier-app", timeUs: 4_000_000, theme: "light" },
   { file: "violation", run: "double-spend", timeUs: 2_290_000, theme: "light" },
   {
     file: "space-time",

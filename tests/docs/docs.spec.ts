@@ -54,7 +54,7 @@ test("on a phone nothing is wider than the screen", async ({ page }) => {
     "",
     "reference/scenario-language.html",
     "protocols/raft.html",
-    "reference/clocks-in-rust.html",
+    "reference/rust-libraries.html",
   ]) {
     await page.goto(`docs/${name}`);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);

@@ -54,7 +54,7 @@ const PAGES = ["guides", "reference", "contributing"]
 test("the documentation has no broken link", async () => {
   const docs = [...INDEXES, ...PAGES].map((page) => `docs/${page}`);
   const ofCode = ["ARCHITECTURE.md", "core/INTERNALS.md", "web/README.md", "bench/README.md"];
-  const files = ["README.md", "BENCHMARKS.md", ...ofCode, ...docs];
+  const files = ["README.md", "BENCHMARKS.md", "bench/SCORES.md", ...ofCode, ...docs];
   expect(files.length).toBeGreaterThan(15);
   expect(await brokenLinks(ROOT, files)).toEqual([]);
 });
@@ -93,9 +93,15 @@ function anchorOf(heading: string): string {
   return words.join("-").replace(/^\d/, "_$&");
 }
 
-/** The Markdown of a page of the site, which for a generated page is mostly a README. */
+/** The Markdown of a page of the site, which for a generated page is mostly a README or a module's comment. */
 function sourceOf(page: string): string {
   if (page === GENERATED) return `# The JavaScript package\n${read("package/README.md")}`;
+  const module = /^api\/rust\/happens_before_primitives\/(\w+)/.exec(page)?.[1];
+  if (module) {
+    const path = `core/crates/primitives/src/${module}`;
+    const source = read(existsSync(path) ? `${path}/mod.rs` : `${path}.rs`);
+    return `# ${module}\n${source.replaceAll("//! ", "")}`;
+  }
   const protocol = /^protocols\/(.+)\.md$/.exec(page)?.[1]?.replaceAll("-", "");
   return read(protocol ? `core/crates/protocols/src/${protocol}/README.md` : `docs/${page}`);
 }

@@ -24,7 +24,11 @@
 //! ```
 //!
 //! All arithmetic uses integers, so native code and WebAssembly give identical results. φ is
-//! computed in thousandths, by interpolating in a table of the normal distribution's tail.
+//! computed in thousandths, by interpolating in a table of the normal distribution's tail, and is
+//! within 0.015 of the exact value.
+//!
+//! Use [`PhiAccrual`] where latency changes over time, or where several users of one detector need
+//! different thresholds. φ is 0 until it has seen two intervals, so use a [`Timeout`] at first.
 
 use alloc::collections::VecDeque;
 

@@ -1,5 +1,9 @@
 //! Plays an experiment on past its end, without new requests, until its unfinished work has ended. A
 //! setting that only postpones the damage, such as a longer timeout, would otherwise look like a cure.
+//!
+//! The work has ended once nothing has happened for the design's longest timeout or redelivery time.
+//! Failures, latencies, dead letters and data errors up to then count against the experiment. Work that
+//! does not end in time leaves dead letters and half-done requests undecided, which is no cure either.
 
 use super::SECOND_US;
 use super::gauge::Gauge;

@@ -225,7 +225,7 @@ fn each_missing_safeguard_is_named_and_restored() {
     assert_eq!(measure(fixed_seeds(0..KINDS)), [((Grade::Right, true), KINDS as usize)].into());
 }
 
-/// `docs/reference/answers-about-a-design.md` has the figures of these seeds.
+/// `bench/SCORES.md` has the figures of these seeds.
 #[test]
 #[ignore = "long"]
 fn nearly_all_missing_safeguards_are_named() {

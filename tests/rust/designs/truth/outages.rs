@@ -5,7 +5,7 @@ use super::{findings, source};
 use happens_before::design::answers::Inquiry;
 use happens_before_test::parallel;
 
-/// `docs/reference/answers-about-a-design.md` has the score.
+/// `bench/SCORES.md` has the score.
 #[test]
 #[ignore = "long"]
 fn the_mistakes_of_public_reports_are_named() {

@@ -289,7 +289,7 @@ fn mistaken_safeguards_are_named() {
     }
 }
 
-/// `docs/reference/answers-about-a-design.md` has the figures of these seeds.
+/// `bench/SCORES.md` has the figures of these seeds.
 #[test]
 #[ignore = "long"]
 fn most_mistaken_settings_are_named() {

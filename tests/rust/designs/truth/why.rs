@@ -161,7 +161,7 @@ fn two_causes_are_both_named_and_none_is_made_up() {
     assert_eq!(measure(fixed_seeds(0..4), 0), [(Grade::Right, 4)].into());
 }
 
-/// `docs/reference/answers-about-a-design.md` has the figures of these seeds.
+/// `bench/SCORES.md` has the figures of these seeds.
 fn assert_score(causes: usize, cases: u64, right_percent: u64, wrong_percent: u64) {
     let grades = measure(fixed_seeds(20_000..20_000 + cases), causes);
     let count = |grade| grades.get(&grade).map_or(0, |it| *it as u64);

@@ -3,23 +3,34 @@
 //! Shapiro, Preguiça, Baquero and Zawirski, "A comprehensive study of Convergent and Commutative
 //! Replicated Data Types" (2011).
 //!
-//! | Type | Updates | If two updates are concurrent |
-//! |---|---|---|
-//! | [`GCounter`] | increment | Both count |
-//! | [`PnCounter`] | increment, decrement | Both count |
-//! | [`TwoPhaseSet`] | add, remove | The remove wins, for good |
-//! | [`OrSet`] | add, remove | The add wins |
-//! | [`MvRegister`] | write | Both values are kept |
+//! # Choosing a CRDT
+//!
+//! | You need | Type | If two updates are concurrent | Size | Limit |
+//! |---|---|---|---|---|
+//! | A count that only grows | [`GCounter`] | Both count | One number per replica | It cannot go down |
+//! | A count that also shrinks | [`PnCounter`] | Both count | Two numbers per replica | It cannot enforce a minimum |
+//! | A set in which removal is final | [`TwoPhaseSet`] | The remove wins | Every element that was ever added | A removed element can never return |
+//! | A general set | [`OrSet`] | The add wins | The elements with their dots, and one number per replica | Its operations need causal order |
+//! | A single value | [`MvRegister`] | Both values are kept | The values with their dots, and one number per replica | You have to combine the values |
+//!
+//! Each replica needs an ID of its own, of any ordered type. It must store an update durably before
+//! it sends it, and take a new ID if it loses its state. Otherwise two updates can get the same dot,
+//! and one of them is lost.
+//!
+//! # Sending states or operations
 //!
 //! There are two ways to replicate each type:
 //!
 //! - **Send the state**, and call `merge` at the receiver. Merging is commutative, associative and
 //!   idempotent, so messages may be lost, duplicated or reordered.
-//! - **Send the operation** that an update returns, and call `apply` at every other replica. Each
-//!   operation must be applied exactly once, after all those that its replica had applied before it.
+//! - **Send the operation** that an update returns, and call `apply` at every other replica. Every
+//!   operation must reach every replica, and some types ask more of the network:
 //!
-//! Each replica needs an ID of its own, of any ordered type. It must store an update durably before
-//! it sends it, and take a new ID if it loses its state.
+//! | Type | Operations need causal order | Duplicates must be removed |
+//! |---|---|---|
+//! | [`GCounter`], [`PnCounter`] | No | Yes |
+//! | [`OrSet`] | Yes | No |
+//! | [`TwoPhaseSet`], [`MvRegister`] | No | No |
 //!
 //! ```
 //! use happens_before_primitives::crdt::OrSet;

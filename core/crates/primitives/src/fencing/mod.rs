@@ -27,6 +27,36 @@
 //! assert_eq!(file.write(first, "by client 1").unwrap_err().seen, Token(34));
 //! assert_eq!(*file.peek(), "by client 2");
 //! ```
+//!
+//! # Leases
+//!
+//! The service and the holder use different clocks, so each of them assumes the worst case.
+//!
+//! | Side | Type | Counts from | Counts for |
+//! |---|---|---|---|
+//! | Service | [`Lock`] | The grant | The full length |
+//! | Holder | [`Lease`] | The request, which is earlier | The length, minus a margin for clock drift |
+//!
+//! The clocks do not have to show the same time. While their drift stays within the bound of
+//! [`Rates`], two leases are never valid at once. Pass in the time of a monotonic clock, because a
+//! wall clock can be set. Even a monotonic clock may stop while its machine is suspended, and then
+//! keeps to no bound.
+//!
+//! # Common bugs
+//!
+//! These scenarios of the playground run on the protocol `lock`.
+//!
+//! | Bug | Scenario |
+//! |---|---|
+//! | The store ignores tokens | `two-holders` |
+//! | The holder checks its lease, and the store checks nothing | `look-before-write` |
+//! | The store forgets its highest token when it restarts | `store-forgets` |
+//! | Reads carry no token | `unfenced-read` |
+//! | The comparison rejects equal tokens, or is reversed | `reject-equal`, `compare-backwards` |
+//! | The token counter is only in memory | `tokens-from-memory` |
+//! | A lease is timed by the wall clock | `wall-clock-lease` |
+//! | A lease is timed from the arrival of the grant | `lease-from-grant` |
+//! | A lease has no margin for clock drift | `lease-without-margin` |
 
 mod lease;
 mod store;

@@ -15,6 +15,13 @@
 //! assert_eq!(found.compared, 21); // The root, and two hashes on each of ten levels.
 //! # Ok::<(), happens_before_primitives::merkle::NoSuchLeaf>(())
 //! ```
+//!
+//! [`MerkleTree::differences`] needs both trees in one place. To compare them over a network, send
+//! the hashes of a [`level`](MerkleTree::level), and follow the [`children`](MerkleTree::children) of
+//! those that differ.
+//!
+//! The tree uses SHA-256, and takes about 64 bytes for each leaf. It has no inclusion or consistency
+//! proofs.
 
 #[cfg(test)]
 mod tests;

@@ -15,6 +15,32 @@
 //! let (one, other) = half.disjoint(&half).expect("two that do not meet");
 //! assert_eq!((one, other), (Members::from([0, 1]), Members::from([2, 3])));
 //! ```
+//!
+//! One decision is sure to learn of another only if their quorums have a member in common. Use this
+//! module wherever your code asks whether enough members have voted, acknowledged or replied.
+//!
+//! # Quorum systems
+//!
+//! | Type | A quorum is | Source |
+//! |---|---|---|
+//! | [`Quorums::majority`] | More than half of the members | Thomas 1979 |
+//! | [`Quorums::any`] | Any set with a given number of members | |
+//! | [`Quorums::Votes`] | Members whose weighted votes reach a threshold | Gifford 1979 |
+//! | [`Quorums::grid`] | A pattern in a grid, such as a row or one member of each column | Maekawa 1985 |
+//! | [`Phases`] | Defined separately for two phases. Only quorums of different phases must intersect | Howard, Malkhi and Spiegelman 2016 |
+//! | [`Replication`] | Any R of N replicas for a read, and any W for a write | DeCandia et al. 2007 |
+//!
+//! [`Members`] holds up to 64 members. For larger groups in which only the count matters, use the
+//! functions [`majority`], [`overlap`] and [`fewest_that_meet`], as the built-in protocols do.
+//!
+//! # Common bugs
+//!
+//! | Bug | What goes wrong | Where the playground shows it |
+//! |---|---|---|
+//! | Accepting exactly half | With an even number of members, two halves can decide independently | The bug `half-is-enough` in `paxos` and `abd` |
+//! | Phases whose quorums do not intersect | A new leader can miss an accepted value. Small quorums in one phase need large ones in the other | The bug `quorums-do-not-meet` in Multi-Paxos, and the scenario `flexible` for a safe choice |
+//! | Taking R + W > N for linearizability | A write that is still in progress can be seen by one read and missed by a later one | The scenario `overlap-is-not-enough` |
+//! | Counting replies instead of members | The network can deliver a reply twice. Keep a set of senders | The bug `count-twice` in `abd` and `dynamo` |
 
 mod members;
 mod replication;

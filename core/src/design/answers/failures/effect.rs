@@ -1,4 +1,7 @@
 //! What one fault did, judged against the same run without it.
+//!
+//! The system is back to normal once no later second has clearly more errors than the worst second
+//! without a fault, nor twice its mean latency plus 10 ms, nor twice its queue length plus 20.
 
 use super::faults::{Fault, Kind, SETTLED_INTERVALS, Schedule};
 use crate::design::Metric;

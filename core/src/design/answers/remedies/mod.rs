@@ -2,6 +2,18 @@
 //!
 //! The remedies for the first verdict of "Why" are tried before the less likely causes are, because
 //! the user is waiting for them. The final verdict can add more.
+//!
+//! | Cause | Usual remedies |
+//! |---|---|
+//! | An outage | A spare instance or copy, failover, retries, a circuit breaker, or making the call optional |
+//! | A slow or failing part | A timeout with a breaker, retries, hedging, or another balancing policy |
+//! | Overload, a quota or a retry storm | More instances, replicas, shards or workers; shedding; combined reads; a higher limit; a retry budget |
+//! | Many calls for one request | One batched call, or calls in parallel |
+//! | Distance | One region |
+//! | A stale read or a lost write | Reading the primary, synchronous replication, invalidation, leases, or a durable queue |
+//! | A lost update or a seat sold twice | An atomic change or a conditional write |
+//! | A repeated effect | An idempotency key, or a single attempt |
+//! | A request that is half done | A refund, a transaction, an outbox, or retries with idempotency keys |
 
 mod business;
 pub(super) mod data;
@@ -241,7 +253,8 @@ impl Question for Remedies {
             selection.ineffective.iter().map(|it| it.proposal.title.clone()).collect();
         if !report.remedies.is_empty() {
             report.notes.push(format!(
-                "The best remedies were played with {SEEDS} seeds, and their figures are medians."
+                "The best remedies were played with {SEEDS} seeds. Their figures are medians, and \
+                 include the work that was still unfinished at the end of each run."
             ));
         }
         report.notes.extend(listing("These changes did not help", &report.ineffective));

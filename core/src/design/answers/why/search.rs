@@ -5,7 +5,13 @@
 //! it numbers its experiments the same way every time.
 //!
 //! It makes two passes. The first stops at the likeliest mistake that cures the problem,
-//! and the second tries what the first has skipped.
+//! and the second tries what the first has skipped. The likely suspects are what the author wrote,
+//! and then the number of machines.
+//!
+//! An experiment is no cure if it makes more requests fail, and a setting is none if it breaks another
+//! goal. Two more changes only postpone failures that further load would show: one that ends with a
+//! longer queue which is still growing, and one that keeps cached copies for longer while a whole part
+//! stays down to the end.
 
 use super::problem::Problem;
 use super::suspects::{Round, Suspect};

@@ -1,4 +1,8 @@
 //! Every setting of the language as a suspect: at its default, and at clearly different values.
+//!
+//! Leaving out work that a request needs is never the cause. So no answer blames a call for being
+//! required, or a queue for not giving up on messages that could be processed. `combine-reads off` is
+//! blamed only behind a cache, where it causes a stampede.
 
 use super::evidence::Evidence;
 use super::suspects::{Harm, Round, Suspect};

@@ -1,4 +1,18 @@
 //! Gathers the possible causes of a problem. Each comes with the change that would remove it.
+//!
+//! | Suspects | The experiment |
+//! |---|---|
+//! | Each fault or change during the run | Leaves it out |
+//! | What the design has to live with: errors, poison messages, lag, a third party's limits, distance, a bad link | Takes it away, or reduces it |
+//! | For a data error, each missing safeguard | Adds it |
+//! | Each setting that the author wrote | Removes its line, or goes beyond the default |
+//! | A step with `times`, or one that is repeated | Makes a single call instead |
+//! | The order of a part's steps | Runs a step first or last, swaps it with its fallback, or makes three or more calls to one part in parallel |
+//! | The other settings of the parts that are in trouble | Tries a fifth and ten times the value, each other choice, or a usual value for a safeguard that is off |
+//! | Machines and workers, and last the load and the time of work | The same, with three times the machines. These are not tried for a data error, which they only make rarer |
+//! | Up to four parts that are 80% busy or have requests waiting | Gives the part unlimited workers |
+//! | The four parts that take most of the slow requests' time | Takes that time away |
+//! | Retries, if there are more than one in ten requests | Allows one attempt |
 
 use super::evidence::{BUSY_PPM, Evidence, without_replicas};
 use super::problem::Problem;
