@@ -46,14 +46,16 @@ const player = page.locator("happens-before");
 const devtools = await page.context().newCDPSession(page);
 const tracer = new Tracer(devtools);
 
-/** Plays without waiting for captions, from the start if the run has ended. Returns the run's time. */
-const play = () =>
-  player.evaluate((/** @type {any} */ element) => {
+/** Plays without waiting for captions, and returns the run's time. It starts again if the run has ended.
+ * @param {boolean} isStuck Whether the last stretch did not move, as at a question to the learner. */
+const play = (isStuck) =>
+  player.evaluate((/** @type {any} */ element, startsAgain) => {
     Object.assign(element.clock, { waitsForCaptions: false, stopsAtViolations: false });
-    if (element.session.read((/** @type {any} */ engine) => engine.ended())) element.time = 0;
+    const hasEnded = element.session.read((/** @type {any} */ engine) => engine.ended());
+    if (startsAgain || hasEnded) element.time = 0;
     element.play();
     return Number(element.time);
-  });
+  }, isStuck);
 
 /** @typedef {{ name: string, work: number[] }} Result */
 
@@ -70,11 +72,13 @@ async function measure(address, slowdown) {
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: slowdown });
   /** @type {number[]} */
   const work = [];
+  let isStuck = false;
   for (let stretch = 0; stretch < STRETCHES_MAX && work.length < FRAMES_MIN; stretch += 1) {
-    const fromUs = await play();
+    const fromUs = await play(isStuck);
     const frames = await tracer.frames(() => page.waitForTimeout(STRETCH_MS));
     const toUs = await player.evaluate((/** @type {any} */ element) => Number(element.time));
-    if (toUs > fromUs) work.push(...frames);
+    isStuck = toUs <= fromUs;
+    if (!isStuck) work.push(...frames);
   }
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: 1 });
   const name = address === HOME ? "the home page" : address;
