@@ -146,7 +146,7 @@ test("saving everything survives a full quota, a lost connection and an update @
   const { usage } = await cdp.send("Storage.getUsageAndQuota", { origin });
   await cdp.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: usage + 1_000_000 });
   await button(page, /^Save everything/).click();
-  await expect(status).toContainText("no room for more", SAVING);
+  await expect(status).toContainText("no storage left", SAVING);
 
   await cdp.send("Storage.overrideQuotaForOrigin", { origin });
   await host.setOffline(page, true);

@@ -111,7 +111,10 @@ fn subjects(metric: Metric) -> String {
 fn limits() -> String {
     let rows = [
         ("Parts, including regions", design::PARTS_MAX),
-        ("Instances, including users, replicas, spares and controllers", design::INSTANCES_MAX),
+        (
+            "Instances, including users, replicas, controllers and those that may be added later",
+            design::INSTANCES_MAX,
+        ),
         ("Tables", design::TABLES_MAX),
         ("Characters in a name", design::NAME_CHARS_MAX),
         ("Types of request, including one for each queue", design::TYPES_MAX),

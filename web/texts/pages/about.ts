@@ -18,7 +18,7 @@ export const savingEverything = "Saving the whole site. You can go on using it m
 export const everythingSaved = "The whole site is saved, and new versions will be saved too.";
 export const savingStopped = {
   network: "The connection was lost. Saving will continue when it returns.",
-  quota: "This browser has no room for more. Free some space on this device, and try again.",
+  quota: "This browser has no storage left. Free some space on this device, and try again.",
   gone: "The server no longer has some of the files. Saving will continue with the site's next version.",
 };
 export const saveAll = (bytes: number) => `Save everything (${megabytes(bytes)} to download)`;

@@ -23,7 +23,7 @@ export const copyLink = "Copy the link";
 export const linkWasCopied = "The link is on the clipboard.";
 export const linkNotCopied = "The browser did not allow copying. Select the link and copy it.";
 export const playlistTooLong =
-  "This playlist is too long for a link. Remove an edited scenario, since those take the most room.";
+  "This playlist is too long for a link. Remove an edited scenario, since those make it longest.";
 export const playlistDamaged = "This playlist's link is incomplete or has been changed.";
 export const startPlaylist = "Start the playlist";
 export const playlistPlace = (number: number, all: number) => `${number} of ${all}`;

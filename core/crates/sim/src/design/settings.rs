@@ -112,12 +112,14 @@ settings! {
     Distribution "distribution" SERVERS, Unit::Choice(&["exponential", "constant", "log-normal"]), ANY, 0,
         "How that time varies.";
     P99 "p99" SERVERS, Unit::Duration, (0, 600 * S), 0,
-        "The 99th percentile of that time, which makes it log-normal. Otherwise a log-normal time has five times its median.";
+        "The 99th percentile of the time that work takes. Setting it makes that time log-normal. \
+         If it is off, the 99th percentile of a log-normal time is five times the median.";
     Errors "errors" SERVERS, Unit::Share, (0, 100 * PERCENT), 0, "The share of requests that the part answers with an error.";
     QueueLimit "queue" &[Balancer, Service, Cache, Queue, Cdn, ThirdParty], Unit::Count, (0, 100_000), 200,
-        "How many requests can wait at one instance. It refuses any more at once.";
+        "How many requests can wait at one instance. It refuses further requests immediately.";
     Connections "connections" &[Database], Unit::Count, (1, 100_000), 500,
-        "How many requests one copy holds, in service or waiting. It refuses any more at once.";
+        "How many requests the primary or one replica holds, in service or waiting. It refuses \
+         further requests immediately.";
     Order "order" &[Balancer, Service, Database], Unit::Choice(&["fifo", "lifo"]), ANY, 0,
         "Whether the oldest or the newest waiting request is served next.";
     ShedAfter "shed-after" &[Balancer, Service, Database], Unit::Duration, (0, 600 * S), 0,
@@ -125,7 +127,8 @@ settings! {
     RateLimit "rate-limit" CALLEES, Unit::Rate, (0, 1_000_000), 0,
         "The quota: how many requests one instance accepts per second.";
     Burst "burst" CALLEES, Unit::Count, (0, 1_000_000), 0,
-        "How many requests the rate limit lets through at once. Otherwise it is one second's worth.";
+        "How many requests the rate limit lets through at once. If this is off, it is as many as \
+         the limit allows in one second.";
     Blocking "blocking" SCALED, SWITCH, ANY, 1, "Whether a request keeps its worker while it waits for other parts.";
     MaxInstances "max-instances" SCALED, Unit::Count, (0, 300), 0, "An autoscaler adds instances up to this number.";
     TargetUtilisation "target-utilisation" SCALED, Unit::Share, (PERCENT, 100 * PERCENT), 60 * PERCENT,
@@ -136,7 +139,8 @@ settings! {
         "How long instances must have been superfluous before the autoscaler removes them.";
 
     Size "size" &[Cache, Queue], Unit::Count, (1, 1_000_000), 1_000,
-        "How many entries one shard of a cache holds, or how many messages a queue holds for one worker.";
+        "How many entries one shard of a cache holds, or how many messages a queue holds for \
+         each worker part.";
     Eviction "eviction" &[Cache], Unit::Choice(&["lru", "lfu", "fifo"]), ANY, 0, "Which entry a full cache evicts.";
     Ttl "ttl" &[Cache, Cdn], Unit::Duration, (MS, 3_600 * S), 60 * S, "The time to live: how long an entry is used before it expires.";
     Leases "leases" &[Cache], SWITCH, ANY, 0,
@@ -151,7 +155,7 @@ settings! {
         "How long a write waits at the primary before it is sent to asynchronous replicas.";
     Failover "failover" &[Database], SWITCH, ANY, 0, "Whether a monitor promotes a replica when the primary is silent.";
     FailoverAfter "failover-after" &[Database], Unit::Duration, (10 * MS, 600 * S), S,
-        "How long a copy must be silent before it is given up.";
+        "How long the primary or a replica must be silent before it is taken for dead.";
     Durable "durable" &[Queue], SWITCH, ANY, 1, "Whether messages are on disk before the queue acknowledges them.";
     RedeliverAfter "redeliver-after" &[Queue], Unit::Duration, (MS, 3_600 * S), 2 * S,
         "The visibility timeout: a message that no worker has acknowledged after this time is delivered again.";
@@ -162,9 +166,11 @@ settings! {
     Region "region" PLACED, Unit::Region, ANY, 0, "The region that the part is in.";
     ReplicaRegion "replica-region" &[Database], Unit::Region, ANY, 0, "The region that the replicas are in, if it is not the primary's.";
     Latency "latency" &[Region], Unit::Duration, (0, 10 * S), 40 * MS,
-        "What a message to or from another region takes in addition. Of two regions' values, the larger counts.";
+        "The extra delay of a message to or from another region. If the two regions have \
+         different values, the larger applies.";
     Slowdown "slowdown" SLOWED, Unit::Count, (1, 1_000), 1,
-        "All work takes this many times as long, counting at least 500us for it. An `at` line can name a single instance.";
+        "All work takes this many times as long. Work that is shorter than 500us is treated as \
+         500us. An `at` line can name a single instance.";
     Copies "copies" &[Cache, Queue], Unit::Count, (1, 5), 1, "On how many machines each shard of a cache, or a queue, is replicated.";
     Poison "poison" &[Worker], Unit::Share, (0, 100 * PERCENT), 0, "The share of messages that the worker fails each time that it gets them.";
     Price "price" PRICED, Unit::Count, (0, 1_000_000), 50, "What one instance, shard or replica costs, in any currency.";
@@ -172,16 +178,18 @@ settings! {
     Timeout "timeout" CALLERS, Unit::Duration, (MS, 600 * S), S, "How long the caller waits for the reply to one attempt.";
     Attempts "attempts" CALLERS, Unit::Count, (1, 10), 1, "The most attempts at one call, including the first.";
     Backoff "backoff" CALLERS, Unit::Duration, (0, 60 * S), 50 * MS,
-        "The base of the pause before a retry. Each failure doubles it, including the first.";
+        "The base of the pause before a retry. Each failure doubles it, including the first: \
+         with 50ms, the pauses before jitter are 100ms, 200ms and so on.";
     BackoffCap "backoff-cap" CALLERS, Unit::Duration, (0, 600 * S), 2 * S, "The longest pause before a retry.";
     Jitter "jitter" CALLERS, Unit::Choice(&["full", "equal", "decorrelated", "none"]), ANY, 0, "Which part of that pause is random.";
     RetryBudget "retry-budget" CALLERS, SWITCH, ANY, 0, "Whether the caller stops retrying while many of its attempts fail.";
     HedgeAfter "hedge-after" CALLERS, Unit::Duration, (0, 60 * S), 0, "The caller sends a second attempt if the first has no reply after this time.";
     Deadline "deadline" CALLERS, SWITCH, ANY, 0,
-        "Whether the timeout travels with the request, so that no part starts work on it afterwards.";
+        "Whether the timeout travels with the request, so that no part starts work on a request \
+         whose caller has timed out.";
     Breaker "breaker" CALLERS, SWITCH, ANY, 0, "Whether a circuit breaker stops the calls once half of the last 20 have failed.";
     BreakerWait "breaker-wait" CALLERS, Unit::Duration, (MS, 600 * S), 2 * S, "How long an open breaker waits before it tries again.";
-    Bulkhead "bulkhead" CALLERS, Unit::Count, (0, 100_000), 0, "The most calls that one instance has open at once. Any more fail at once.";
+    Bulkhead "bulkhead" CALLERS, Unit::Count, (0, 100_000), 0, "The most calls that one instance has open at once. Further calls fail immediately.";
     Combine "combine-reads" CALLERS, SWITCH, ANY, 0, "Whether equal reads that overlap share one call.";
     Required "required" CALLERS, SWITCH, ANY, 1, "Whether the request fails if the call does. Otherwise it goes on without the result.";
     Policy "policy" CALLERS, Unit::Choice(&["round-robin", "random", "least-outstanding", "two-choices"]), ANY, 0,

@@ -39,7 +39,7 @@ pub fn limits() -> Vec<Limit> {
     alloc::vec![
         limit("a time", "`250us`, `20ms`, `1.5s`", &Span(0), &Span(TIME_MAX_US)),
         limit("a range of times", "`20ms..40ms`, or one time", &Span(0), &Span(TIME_MAX_US)),
-        limit("a probability", "`1%`, `0.5%`", &"0.0001%", &"100%"),
+        limit("a probability", "`1%`, `0.5%`", &"0%, in steps of 0.0001%", &"100%"),
         limit("a bandwidth", "`500B/s`, `100KB/s`, `10MB/s`", &"1B/s", &bandwidth),
         limit("a drift", "`500ppm`, `-500ppm`", &ppm(-DRIFT_MAX_PPM), &ppm(DRIFT_MAX_PPM)),
         limit("the rate of a slew", "`500ppm`", &"1ppm", &ppm(DRIFT_MAX_PPM)),

@@ -54,7 +54,7 @@ pub const STATEMENTS: &[Meaning] = &[
         &["latency 20ms..40ms", "latency n1->n2 5ms", "latency n2->n1 5ms..50ms heavy"],
         "Message delay, chosen at random from the range, for all links or for one direction of \
          one link. `normal` keeps most delays near the middle. `heavy` adds a long tail beyond \
-         the range, where each doubling of the excess is a quarter as likely.",
+         the range: measured from the least delay, twice as long a delay is a quarter as likely.",
         "latency 20ms..40ms uniform",
     ),
     entry(
@@ -268,8 +268,9 @@ pub const ACTIONS: &[Meaning] = &[
     entry(
         "cut",
         &["cut n1->n2", "cut n1--n2", "cut n1->n2 append"],
-        "Cuts a link in one direction or both, until `heal`. With a message type, one direction \
-         drops every message of that type and still delivers the others.",
+        "Cuts a link in one direction or both, until `heal`. If you name a direction and a \
+         message type, only messages of that type are dropped, and the others are still \
+         delivered.",
         "",
     ),
     entry(
@@ -353,7 +354,8 @@ pub const ACTIONS: &[Meaning] = &[
         "hold",
         &["hold n3->n1 append #4", "hold copy of n3->n1 append #4"],
         "Keeps the message in the network until `deliver`. With `copy of`, a message in flight \
-         arrives as usual, and a copy is kept, which outlasts cuts and partitions.",
+         arrives as usual, and the network keeps a copy of it. A later cut or partition does not \
+         drop that copy.",
         "",
     ),
     entry("deliver", &["deliver n3->n1 append #4"], "Delivers a message that was held.", ""),
@@ -423,16 +425,16 @@ pub const PROPERTIES: &[Meaning] = &[
     entry(
         "progress",
         &["progress within 2s of core"],
-        "An operation that began after the event has been answered, or such a request of generated \
-         load has succeeded.",
+        "An operation that began after the event has been answered. If the protocol generates \
+         its own load, a request that began after the event has succeeded.",
         "",
     ),
     entry(
         "n1",
         &["n1 term 2", "n1 log 1 1 2", "n1 x 1 | 2", "n1 isr \"n1, n2\""],
         "A field of a node has this value. Fields have the names that the page's inspector \
-         shows. Separate concurrent values (siblings) with a vertical bar. Put a value in \
-         quotes if it has other punctuation, and a field if its name has a space.",
+         shows. Separate concurrent values (siblings) with a vertical bar. Put a value in quotes \
+         if it has other punctuation. Put the name of a field in quotes if it has a space.",
         "",
     ),
     entry(
@@ -475,7 +477,7 @@ pub const PICTURE_NOTES: &[Meaning] = &[
     entry(
         "figure",
         &["# figure: merkle-tree"],
-        "Chooses the lead figure, if the protocol has several.",
+        "Chooses the large picture on the stage, if the protocol can draw several.",
         "",
     ),
     entry("name", &["# name: n1 Orders database"], "Gives a node a name in the picture.", ""),
@@ -494,7 +496,8 @@ pub const PICTURE_NOTES: &[Meaning] = &[
     entry(
         "point",
         &["# point: n1 queue"],
-        "After a caption, highlights these parts while the caption is new.",
+        "Written after a caption, it highlights these parts of the picture when that caption \
+         appears.",
         "",
     ),
 ];

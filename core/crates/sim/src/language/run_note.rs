@@ -39,7 +39,8 @@ pub const RUN_WORDS: [(&str, Runs, &str); 6] = [
     (
         "similar",
         Runs::Similar,
-        "Any seed and any timed actions, until a check is violated or a disk is faulty or wiped.",
+        "This scenario with any seed and any `at` lines. The caption no longer shows once a \
+         check is violated, or a disk is faulty or wiped.",
     ),
     ("any", Runs::Any, "Every run: the caption only describes its own event."),
 ];

@@ -380,7 +380,7 @@ impl<'a> Chooser<'a> {
             self.add(id);
         }
         if let Some(step) = self.position(id).map(|it| &mut self.steps[it]) {
-            let sentence = format!("With this bug, the run parts from a correct one here. {bug}");
+            let sentence = format!("Here the run first differs from one without this bug. {bug}");
             step.under = format!("{} {sentence}", step.under).trim().into();
         }
     }
