@@ -2,7 +2,7 @@
 
 use crate::check::files;
 use crate::file::{is_same, is_standard, warn_if_standard};
-use crate::output::{out_line, warn_ignored};
+use crate::output::{counted, out_line, warn_ignored};
 use crate::status::Status;
 use happens_before_histories::causal::{Options, Report, causal_files, recorded_files};
 use happens_before_histories::{Files, one_line};
@@ -121,8 +121,9 @@ fn tell(report: &Report, files: &Files) {
         let (execution, of) = (&report.execution, report.executions.len());
         say(format!("execution {execution:?}, one of {of}: {}", report.executions.join(", ")));
     }
-    out_line!("{events} events on {} hosts: {}", hosts.len(), counts.join(", "));
-    out_line!("{edges} edge{} between hosts", if *edges == 1 { "" } else { "s" });
+    let (events, hosts) = (counted(*events as u64, "event"), counted(hosts.len() as u64, "host"));
+    out_line!("{events} on {hosts}: {}", counts.join(", "));
+    out_line!("{} between hosts", counted(*edges as u64, "edge"));
     out_line!("{concurrent} of {pairs} pairs of events are concurrent");
     if let Some(related) = &report.relation {
         let (a, b) = (one_line(&related.a.name), one_line(&related.b.name));

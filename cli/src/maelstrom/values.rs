@@ -109,7 +109,12 @@ impl Nemeses {
             let is_crash = self.has_crashes && (!self.has_kills || place.is_multiple_of(2));
             if is_crash { part.replace(" kill ", " crash ") } else { part.to_string() }
         };
-        let scenario: String = scenario.split_inclusive(" kill ").enumerate().map(part).collect();
+        let mut scenario: String =
+            scenario.split_inclusive(" kill ").enumerate().map(part).collect();
+        if self.has_disk_faults && options.targets.availability_ppm == 0 {
+            // An echo test asks for every answer, but these faults crash nodes.
+            scenario = scenario.replace("set availability 100\n", "");
+        }
         let faults = if self.has_disk_faults { options.disk_faults() } else { String::new() };
         scenario.replacen("\nend ", &format!("\n{faults}end "), 1)
     }

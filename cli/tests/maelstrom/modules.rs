@@ -143,6 +143,17 @@ fn the_nemesis_disk_catches_careless_storage_and_passes_careful_storage() {
 }
 
 #[test]
+fn an_echo_node_need_not_answer_while_a_fault_stops_it() {
+    let place = Place::with_module();
+    for nemesis in ["kill", "crash", "pause", "disk"] {
+        let flags = "-w echo --node-count 1 --time-limit 10 --nemesis-interval 2 --variations 0";
+        place.simulate(&format!("{flags} --nemesis {nemesis}"), 0, &["looks good"]);
+    }
+    let flags = "-w echo --node-count 1 --time-limit 10 --nemesis-interval 2 --no-shrink";
+    place.simulate(&format!("{flags} --nemesis disk --availability total"), 1, &["VIOLATED"]);
+}
+
+#[test]
 fn a_program_may_give_up_when_its_disk_gives_an_error() {
     let place = Place::with_module();
     for (fault, error) in [("full", "No space left"), ("fails", "I/O error")] {

@@ -2,7 +2,7 @@
 
 export const aboutHeading = "About Happens-Before";
 export const aboutWhat =
-  "Happens-Before is a course and a playground for distributed systems. The protocols are real implementations, written in Rust and compiled to WebAssembly. They run in a deterministic simulator, so the same scenario gives the same events on every machine.";
+  "Happens-Before is a course and a playground for distributed systems. The protocols are working models, written in Rust and compiled to WebAssembly. They run in a deterministic simulator, so the same scenario gives the same events on every machine.";
 export const aboutPrivacy =
   "Everything runs in your browser. The site has no accounts and no tracking.";
 
