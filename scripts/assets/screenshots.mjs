@@ -1,4 +1,4 @@
-// The pictures of the README, from real runs at fixed instants:
+// The pictures of the README and the manual, from real runs at fixed instants:
 // `node scripts/assets/screenshots.mjs` after `npm run build`. Writes docs/pictures/; the same
 // build gives the same pictures.
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -35,7 +35,13 @@ const SHOTS = [
     theme: "dark",
     window: { width: 1600, height: 1000 },
   },
-  { file: "editor", run: "three-tier-app", timeUs: 4_000_000, theme: "light" },
+  {
+    file: "editor",
+    run: "three-tier-app",
+    timeUs: 4_000_000,
+    theme: "light",
+    before: (page) => page.getByRole("button", { name: "db Database", exact: true }).click(),
+  },
   { file: "violation", run: "double-spend", timeUs: 2_290_000, theme: "light" },
   {
     file: "space-time",
