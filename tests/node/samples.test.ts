@@ -13,6 +13,7 @@ const PAGES = ["guides", "reference", "contributing"]
   .filter((page) => page.endsWith(".md"))
   .concat("README.md");
 const read = (page: string) => readFileSync(page, "utf8").replaceAll("\r\n", "\n");
+const prompts = (text: string) => text.match(/^\$ happens-before/gm) ?? [];
 const SAMPLES = PAGES.flatMap((page) =>
   [...read(page).matchAll(/^```console\n([^]*?)^```/gm)].map(([, text = ""]) => ({ page, text })),
 );
@@ -35,7 +36,6 @@ test("an omission stands for at least one line, and nothing else may differ", ()
 });
 
 test("every command with a prompt is in a sample", () => {
-  const prompts = (text: string) => text.match(/^\$ happens-before/gm) ?? [];
   expect(SAMPLES.length).toBeGreaterThan(3);
   expect(SAMPLES.flatMap(({ text }) => prompts(text))).toEqual(PAGES.map(read).flatMap(prompts));
 });
