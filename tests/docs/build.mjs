@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { Failure, ROOT, run, runNode } from "../../scripts/lib/stages.mjs";
+import { wrong } from "./findings.mjs";
 
 const SOURCES = join(ROOT, "tests/docs");
 const TARGET = join(ROOT, "target/docs");
@@ -174,7 +175,8 @@ function printedBy(folder, [program = "", ...args]) {
 
 /** @typedef {Tool & { name: string, folder: string }} Site */
 
-/** Builds the site of each of these tools, or of all. A tool that this machine cannot install is left out.
+/** Builds the site of each of these tools, or of all. A tool that cannot be installed is a finding, and the
+ * other sites are still built.
  * @param {string[]} names @returns {Site[]} */
 export function buildSites(names) {
   run("cargo", ["test", "--quiet", "--no-run", "--tests"]);
@@ -192,7 +194,7 @@ export function buildSites(names) {
       install(folder);
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
-      console.log(`SKIPPED ${name}: this machine cannot install it (${error.message})`);
+      wrong.push(`${name}: could not be installed (${error.message})`);
       continue;
     }
     if (fences) {
