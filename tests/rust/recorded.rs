@@ -147,8 +147,10 @@ fn flows_are_recorded_now_and_then_but_faults_at_once() {
 
 #[test]
 fn a_recording_shows_what_its_run_shows() {
+    // Recording reads every node after each event, so a large cluster is left to the next test.
+    let is_small = |entry: &&Entry| Run::new(entry.text).expect(entry.name).names().len() < 100;
     // The catalogue is grouped by protocol, so this samples across protocols.
-    for entry in CATALOGUE.iter().filter(can_be_compared).step_by(8) {
+    for entry in CATALOGUE.iter().filter(can_be_compared).step_by(8).filter(is_small) {
         compare(entry.name, entry.text, 1);
     }
 }
