@@ -4,12 +4,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { addresses } from "../../scripts/lib/addresses.mjs";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
+import { allProtocols } from "../../scripts/lib/protocols.mjs";
 import { rustModule } from "./moves.mjs";
 import { BASE } from "./relative.mjs";
 import { protocolIn } from "../../web/shared/scenario-source.js";
 
 const { repository } = addresses();
 const RUNS = new Set(CATALOGUE.map(({ name }) => name));
+const PROTOCOLS = new Set(allProtocols().map(({ name }) => name));
 
 /** The page that includes a README, if a link leads to one. @param {string} href */
 function referencePage(href) {
@@ -33,10 +35,10 @@ function rustPage(href) {
 
 /** Link attributes for inline code, if any. @param {string} code @param {string} before */
 function leads(code, before) {
-  const protocol = /^(?:protocol|happens-before reference) ([a-z-]+)$/.exec(code)?.[1];
+  const protocol = /^(?:protocol|happens-before reference) ([a-z-]+)$/.exec(code)?.[1] ?? "";
   if (protocol === "maelstrom") return `href="${BASE}reference/bring-your-own-node.html"`;
   if (protocol === "raft-lab") return `href="${BASE}reference/raft-lab.html"`;
-  if (protocol) return `href="${BASE}protocols/${protocol}.html"`;
+  if (PROTOCOLS.has(protocol)) return `href="${BASE}protocols/${protocol}.html"`;
   // A one-word name may mean something else, so it is linked only after the word "scenario".
   const named = code.includes("-") || /scenarios? $/i.test(before);
   if (RUNS.has(code) && named) return `href="${BASE}../#${code}" target="_self" title="Play it"`;
