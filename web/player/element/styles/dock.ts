@@ -62,7 +62,8 @@ export const dockStyles = css`
   .actions .button {
     justify-content: center;
     width: var(--hb-slot);
-    min-width: 0;
+    /* A slot's width is an estimate, which is too low for a short word with wide letters. */
+    min-width: min-content;
     padding: 0 12px;
     line-height: 15px;
     white-space: normal;
