@@ -101,7 +101,8 @@ test("the bar does update eventually under a pointer that stays still @long", as
   await openAt(page, 660_000);
   const first = page.locator(".actions button").first();
   await first.click();
-  await expect(first).toHaveText(/^\s*Restart n3/);
+  await expect(first).toHaveText("Crash n1");
+  await expect(page.locator(".actions").getByRole("button", { name: "Restart n3" })).toBeVisible();
 });
 
 test("typing in the scenario menu jumps to the next match @long", async ({ page }) => {
