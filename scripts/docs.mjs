@@ -38,10 +38,9 @@ function rust() {
   run("cargo", ["doc", "--no-deps", ...crates]);
   const out = join(OUT, "api/rust");
   rmSync(out, { recursive: true, force: true });
-  const shared = readdirSync("target/doc", { withFileTypes: true }).filter(
-    (entry) => !entry.isDirectory() || ["static.files", "search.desc"].includes(entry.name),
-  );
-  for (const name of [...shared.map((entry) => entry.name), ...Object.values(CRATES)])
+  // What the crates share, such as `search.index`, has a dot in its name. `.lock` is not for readers.
+  const shared = readdirSync("target/doc").filter((name) => name.indexOf(".") > 0);
+  for (const name of [...shared, ...Object.values(CRATES)])
     cpSync(join("target/doc", name), join(out, name), { recursive: true });
   for (const name of Object.values(CRATES))
     cpSync(join("target/doc/src", name), join(out, "src", name), { recursive: true });

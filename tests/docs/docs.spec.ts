@@ -42,6 +42,14 @@ test("what is searched is found, and the page of the runs is one click away", as
   await expect(page.locator("happens-before")).toBeVisible();
 });
 
+test("the Rust documentation can be searched", async ({ page }) => {
+  const found = troubles(page);
+  await page.goto("docs/api/rust/happens_before/index.html?search=VectorClock");
+  await page.locator(".search-results.active a", { hasText: "VectorClock" }).first().click();
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("VectorClock");
+  expect(found).toEqual([]);
+});
+
 test("a released address leads to the same section of its page", async ({ page, baseURL }) => {
   await page.goto("docs/scenario.html#disks", { waitUntil: "commit" });
   await expect(page).toHaveURL(`${baseURL}docs/reference/scenario-language.html#disks`);
