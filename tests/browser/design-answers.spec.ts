@@ -101,6 +101,22 @@ test("an answer does not move the button that the pointer is on @long", async ({
   expect(await fold.boundingBox()).not.toEqual(place);
 });
 
+test("a button that comes under a resting pointer does not hold the answer back @long", async ({
+  page,
+}) => {
+  await ask(page, OVERLOADED.replace("end 5s", "end 150s"), "Find the bottleneck");
+  const fold = dialog(page).locator("summary", { hasText: "Goals" });
+  await fold.scrollIntoViewIfNeeded();
+  await page.mouse.move(0, 0);
+  await fold.evaluate((it) => (it.style.cssText = "position: fixed; inset: 0; z-index: 1"));
+  await expect.poll(() => fold.evaluate((it) => it.matches(":hover"))).toBe(true);
+  await expect(dialog(page).getByRole("button", { name: "Stop", exact: true })).toBeAttached();
+  await expect(dialog(page)).toContainText(/The answer is complete|Move the pointer away/, {
+    timeout: 100_000,
+  });
+  await expect(dialog(page)).toContainText("The answer is complete.");
+});
+
 test("stopped work is marked as partial, and its workers end @long", async ({ page }) => {
   const long = DESIGN.replace("rate 20", "rate 5000").replace("40ms", "0ms").replace("5s", "3000s");
   await ask(page, long, "Find the bottleneck");

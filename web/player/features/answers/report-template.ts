@@ -21,7 +21,7 @@ export function workTemplate(work: Work, steady: SteadyAnswer, openRun: OpenRun)
   // These questions' first results are no answer yet: a higher load may still hold.
   const isKnown = !work.isRunning || !report.partial;
   return html`${statusTemplate(work, report)}
-    <div class="answer" @pointerover=${steady} @pointerleave=${steady}>
+    <div class="answer" @pointermove=${steady} @pointerdown=${steady} @pointerleave=${steady}>
       ${headlineTemplate(isKnown ? report.headline : "")}
       ${isKnown ? detailsTemplate(report) : nothing} ${evidenceTemplate(report, openRun)}
     </div>`;

@@ -18,10 +18,13 @@ export class SteadyAnswer {
     return this.#shown;
   }
 
-  /** Handles `pointerover` and `pointerleave` of the answer. A finger leaves when it is lifted. */
+  /**
+   * Handles the answer's `pointermove`, `pointerdown` and `pointerleave`. A finger leaves when it is
+   * lifted. `pointerover` would not do: it also fires when a new row comes under a resting pointer.
+   */
   handleEvent({ type, target }: Event): void {
     const isOnControl = target instanceof Element && target.closest("button, summary") !== null;
-    if (type === "pointerover" && isOnControl) this.#isPointedAt = true;
+    if (type !== "pointerleave" && isOnControl) this.#isPointedAt = true;
     else this.release();
   }
 

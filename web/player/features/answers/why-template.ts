@@ -52,7 +52,7 @@ export function whyTemplate(
     </details>`;
   });
   return html`${statusTemplate(work, report)}
-    <div class="why" @pointerover=${steady} @pointerleave=${steady}>
+    <div class="why" @pointermove=${steady} @pointerdown=${steady} @pointerleave=${steady}>
       <div class="why-headline">
         ${headlineTemplate(report.headline)}${certaintyTemplate(report)}
       </div>
