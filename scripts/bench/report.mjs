@@ -58,8 +58,6 @@ const against = (own, peer) =>
     ),
   );
 
-const WITH_CRASHES = "times the time with crashes";
-
 /** The median and the worst of some ratios. @param {number[]} sorted */
 const spread = (sorted) =>
   `${range([sorted[sorted.length >> 1] ?? 0])} times as much; at worst ${range(sorted.slice(-1))}`;
@@ -87,9 +85,7 @@ export function summary({ machine, lines, reports }, template) {
     `${range(etcd.map((row) => Number(row[column]) / Number(row[column + 1])))} × Porcupine`;
   comparisons.push(
     ["Checking a typical etcd log that is already parsed", againstPorcupine(0)],
-    ...(reports["porcupine"]?.includes("from a file")
-      ? [["The same, from the file to the verdict", againstPorcupine(2)]]
-      : []),
+    ["The same, from the file to the verdict", againstPorcupine(2)],
     ...read("simpy", /^(the .+): (\S+ × SimPy)/gm).map(([name, ratio = ""]) => [
       `A design of a shop, in ${name}`,
       ratio,
@@ -111,24 +107,21 @@ export function summary({ machine, lines, reports }, template) {
   const inChromium = select("wasm", "", (line) => line.subject === "wasm in Chromium");
   speeds.push(
     ["The time of a run ten times as long, over all protocols", spread(scaling)],
-    ...(lines.some(({ unit }) => unit === WITH_CRASHES)
-      ? [["The same with a server that keeps crashing", spread(ratios(WITH_CRASHES))]]
-      : []),
+    ["The same with a server that keeps crashing", spread(ratios("times the time with crashes"))],
     ["WebAssembly in Chromium", `${against(inChromium, "native")} of the native speed`],
     ["The first frame, at 10 Mbit/s", read("page/first-frame", /round trip: (\d+ ms)/g).join("")],
   );
   const slowed = /^(the home page|the essentials|town), slowed +median ([\d.]+)/gm;
-  if (reports["page/figures"]?.includes(", slowed"))
-    speeds.push(
-      [
-        "First scenarios that draw 95% of their frames in 16.7 ms",
-        read("page/figures", /^(\d+ of \d+) are within/gm).join(""),
-      ],
-      ...read("page/figures", slowed).map(([name, ms]) => [
-        `The median frame of ${name}, with the CPU slowed four times`,
-        `${ms} ms`,
-      ]),
-    );
+  speeds.push(
+    [
+      "First scenarios that draw 95% of their frames in 16.7 ms",
+      read("page/figures", /^(\d+ of \d+) are within/gm).join(""),
+    ],
+    ...read("page/figures", slowed).map(([name, ms]) => [
+      `The median frame of ${name}, with the CPU slowed four times`,
+      `${ms} ms`,
+    ]),
+  );
 
   const sizes = read("page/size", /^(.+): (\d+) kB, (\d+) kB/gm).map(([name = "", ...kB]) => [
     `The ${name}`,
