@@ -2,7 +2,7 @@
 
 use crate::test_seeds::test_seeds;
 use happens_before::catalogue::{CATALOGUE, Entry};
-use happens_before::diagram::Causes;
+use happens_before::diagram::{CauseStep, Causes};
 use happens_before::explore::random_text_of;
 use happens_before::export::{Still, describe, still};
 use happens_before::protocols::DECLARATIONS;
@@ -45,6 +45,11 @@ fn assert_cited_events_are_steps(run: &Run, causes: &Causes, text: &str) {
     }
 }
 
+/// A step names the bug in the protocol's own caption, or as the place where the run goes wrong.
+fn names_the_bug(step: &CauseStep) -> bool {
+    step.under.contains("With this bug") || step.under.contains("differs from one without this bug")
+}
+
 /// Removes each line that is called necessary from the text, and plays that. Returns their number.
 fn assert_claims_are_true(text: &str) -> usize {
     let run = played(text);
@@ -63,7 +68,7 @@ fn assert_claims_are_true(text: &str) -> usize {
             "{step:?} in\n{text}"
         );
     }
-    let about_bug = causes.steps.iter().filter(|it| it.under.contains("With this bug"));
+    let about_bug = causes.steps.iter().filter(|it| names_the_bug(it));
     assert!(about_bug.count() <= 1, "{causes:#?} in\n{text}");
     assert_cited_events_are_steps(&run, causes, text);
     let lines: Vec<u32> = causes.steps.iter().filter_map(|it| it.necessary_line).collect();
@@ -178,7 +183,7 @@ fn the_steps_are_relevant() {
         let [bug] = run.parsed().bugs() else { continue };
         let parting =
             compare(&run, &played(&run.without_bug(bug))).filter(|it| it.time <= violation.time_us);
-        let step = causes.steps.iter().find(|it| it.under.contains("With this bug"));
+        let step = causes.steps.iter().find(|it| names_the_bug(it));
         let is_parting =
             parting.is_some_and(|it| causes.steps.iter().any(|step| step.time_us == it.time));
         if step.is_none() {
