@@ -100,7 +100,10 @@ pub fn compare(name: &str, text: &str, seed: u64) {
         if diagram.figure.name == "cluster" && !run.stage().ghosts.is_empty() {
             continue;
         }
-        assert_eq!(recorded.diagram(), Some(&diagram), "{name} at {at_us} µs");
+        // This flag tells the run what to leave out of the diagram. A recording has only the result.
+        let mut stored = diagram.clone();
+        stored.figure.hides_causes = false;
+        assert_eq!(recorded.diagram(), Some(&stored), "{name} at {at_us} µs");
         let live = Stage::new(&view, run.declaration(), Some(&diagram), Shape::Wide).picture();
         assert_eq!(picture(&recorded, Shape::Wide), live, "{name} at {at_us} µs");
     }
