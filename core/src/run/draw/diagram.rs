@@ -61,6 +61,7 @@ impl Run {
     }
 
     /// The part of the diagram that changes only with events.
+    #[cfg(feature = "serde")]
     pub(crate) fn diagram_without_highlights(&self) -> Diagram {
         let mut diagram = self.diagram_in_own_words();
         self.reword(&mut diagram);
