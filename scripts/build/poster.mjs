@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { loadBuild } from "../lib/builds.mjs";
 import { durationUs, findLine } from "../../web/shared/scenario-line.js";
+import { protocolIn } from "../../web/shared/scenario-source.js";
 
 const SCENARIO = new URL("../../web/site/guides/home.hb", import.meta.url);
 const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
@@ -12,6 +13,8 @@ const BUTTONS = 3;
 /** The picture's room in a laptop's window and on a phone. In any other, the poster is scaled. */
 const WIDE = { width: 1280, height: 556 };
 const PHONE = { width: 390, height: 574 };
+
+const BLANK = { title: "", caption: "", under: "", actions: "", events: "", wide: "", phone: "" };
 
 /** The figure for a room, sized to fill its box.
  * @param {{ poster_for(width: number, height: number): string }} engine @param {typeof WIDE} room */
@@ -27,6 +30,8 @@ const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 export async function poster() {
   const { Engine } = await loadBuild("happens_before");
   const scenario = readFileSync(SCENARIO, "utf8");
+  // Under `npm run start:protocol`, this engine has only the protocol that is being served.
+  if (!Engine.own_protocols().includes(protocolIn(scenario))) return BLANK;
   const engine = new Engine(scenario);
   engine.seek(durationUs(findLine(scenario, "at")?.time?.text ?? "") ?? 0);
   /** @type {{ time: number, text: string, under: string }[]} */

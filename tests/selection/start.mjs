@@ -41,7 +41,8 @@ try {
     );
   const open = (name) => page.evaluate((hash) => (location.hash = hash), name);
 
-  await page.goto(address);
+  const response = await page.goto(address);
+  assert.ok(response.ok(), await response.text());
   await plays("protocol bully");
   // The server must keep running whether or not this page can be built yet.
   await fetch(new URL("one-file.html", address));
