@@ -1,6 +1,7 @@
 // The stages of the Raft lab: correct programs pass, and wrong ones fail with the right hint. These
 // tests run under Node, where a JavaScript node is several times as fast as in the command.
 import { beforeAll, describe, expect, test } from "vitest";
+import { labTest } from "../../web/engine/builds.js";
 import { loadEngine } from "../../web/engine/engine.js";
 import { isLong } from "../sample.js";
 import {
@@ -91,6 +92,19 @@ describe("wrong programs", { timeout: HOUR_MS }, () => {
 
   test.each(SUBTLE_BUGS)("a varied run catches $name", async ({ run, code, rule }) => {
     expect(rulesIn((await firstFailure(run[0], code, [run[1]])) ?? "")).toContain(rule);
+  });
+
+  test("the last stage repeats the varied runs of the stage before", async () => {
+    const lab = labTest("raft-5", "");
+    const repeated = lab.seeds().slice(80);
+    lab.free();
+    expect(repeated).toEqual(seedsUpTo(40).map((seed) => `${seed}.1 of raft-4`));
+    const code = SUBTLE_BUGS.find(({ rule }) => rule === "forwarding")?.code ?? "";
+    expect(rulesIn((await firstFailure(5, code, ["3.1 of raft-4"])) ?? "")).toContain("forwarding");
+  });
+
+  test.runIf(isLong).each(SUBTLE_BUGS)("the last stage alone catches $name", async ({ code }) => {
+    expect(await firstFailure(5, code)).toContain("Hint: ");
   });
 
   test("stage 3 makes a follower refuse, and needs it to catch up", async () => {

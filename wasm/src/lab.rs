@@ -7,11 +7,14 @@ use happens_before_maelstrom::Shrinker;
 use happens_before_maelstrom::lab::{Coverage, STAGES, Stage, Verdict, judge, judge_varied_run};
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 
+/// Stands between a run's number and the earlier stage that it belongs to.
+const OF: &str = " of ";
+
 /// A run that does not pass.
 #[derive(serde::Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 struct Failure {
-    /// Its number, such as `18` or `18.1`.
+    /// Its name, such as `18`, `18.1` or `18.1 of raft-4`.
     seed: String,
     scenario: String,
     reason: String,
@@ -44,18 +47,27 @@ impl LabTest {
         Ok(LabTest { stage, program, coverage: Coverage::default(), shrinker: None })
     }
 
-    /// The numbers of the runs that the stage is judged on, in order.
+    /// The names of the runs that the stage is judged on, in order.
     #[must_use]
     pub fn seeds(&self) -> Vec<String> {
-        self.stage.runs().map(|number| number.to_string()).collect()
+        let repeated = self.stage.repeated().into_iter().flat_map(|stage| {
+            let varied = stage.runs().filter(|number| number.variation == 1);
+            varied.map(|number| format!("{number}{OF}{}", stage.name))
+        });
+        self.stage.runs().map(|number| number.to_string()).chain(repeated).collect()
     }
 
     /// Plays one run, and returns its failure, or `undefined` if it passes.
     ///
     /// # Errors
-    /// The number is not a run's, or the program does not fit into a scenario.
+    /// The name is not a run's, or the program does not fit into a scenario.
     pub fn play(&mut self, seed: String) -> Result<JsValue, JsValue> {
-        let (text, scope) = self.stage.run(seed.parse().map_err(JsError::new)?);
+        let repeated = self
+            .stage
+            .repeated()
+            .and_then(|stage| Some((stage, seed.strip_suffix(stage.name)?.strip_suffix(OF)?)));
+        let (stage, number) = repeated.unwrap_or((self.stage, &seed));
+        let (text, scope) = stage.run(number.parse().map_err(JsError::new)?);
         let scenario = set_program(&text, &self.program);
         let mut run = run(&scenario)?;
         run.keep_no_checkpoints();

@@ -23,6 +23,8 @@ pub struct Plan<'a> {
     /// None if the program runs as real processes.
     pub program: Option<Program>,
     stage: Option<&'static Stage>,
+    /// The earlier stage that gives each seed its last varied run.
+    repeated: Option<&'static Stage>,
     /// The tests of each seed.
     round: Vec<Options<'a>>,
     /// Empty unless the flags name the nodes.
@@ -44,6 +46,8 @@ pub enum Program {
 pub struct Test<'a> {
     /// Its stage of the Raft lab. The options then only approximate it.
     pub stage: Option<&'static Stage>,
+    /// Whether that stage is an earlier one than the flags name.
+    is_repeated: bool,
     pub number: RunNumber,
     pub options: Options<'a>,
     /// The time in which the clients make `options.rate` requests.
@@ -92,7 +96,9 @@ impl<'a> Plan<'a> {
             None if program.is_some() && can_vary => 0..=flags.variations.unwrap_or(usual),
             None => 0..=0,
         };
-        Ok(Plan { flags, program, stage, round, names, first_seed, seeds, variations })
+        let has_varied_round = variations.start() < variations.end();
+        let repeated = stage.and_then(Stage::repeated).filter(|_| has_varied_round);
+        Ok(Plan { flags, program, stage, repeated, round, names, first_seed, seeds, variations })
     }
 
     /// How many tests there are in the first round of runs, which are usually the plain ones.
@@ -102,7 +108,8 @@ impl<'a> Plan<'a> {
 
     /// How many varied runs follow them.
     pub fn varied_count(&self) -> u64 {
-        self.count() * u64::from(self.variations.end() - self.variations.start())
+        let rounds = u64::from(self.variations.end() - self.variations.start());
+        self.count() * (rounds + u64::from(self.repeated.is_some()))
     }
 
     /// The closing message for a challenge whose tests have all passed.
@@ -127,10 +134,14 @@ impl<'a> Plan<'a> {
     }
 
     pub fn test(&self, place: u64) -> Test<'a> {
-        let (length, stage) = (self.round.len() as u64, self.stage);
+        let length = self.round.len() as u64;
+        let variation = self.variations.start() + (place / self.count()) as u32;
+        let is_repeated = variation > *self.variations.end();
+        let (stage, variation) =
+            if is_repeated { (self.repeated, 1) } else { (self.stage, variation) };
         let number = RunNumber {
             seed: self.first_seed.wrapping_add(place % self.count() / length),
-            variation: self.variations.start() + (place / self.count()) as u32,
+            variation,
         };
         let (seed, rate_period_us) = (number.scenario_seed(), self.flags.rate_period_us());
         let (options, subject, (lines, scope)) = match stage {
@@ -165,6 +176,7 @@ impl<'a> Plan<'a> {
         let is_simulated = self.program.is_some();
         Test {
             stage,
+            is_repeated,
             number,
             options,
             rate_period_us,
@@ -178,6 +190,14 @@ impl<'a> Plan<'a> {
 }
 
 impl Test<'_> {
+    /// The flags that select only this test.
+    pub fn replay_flags(&self) -> String {
+        match self.stage.filter(|_| self.is_repeated) {
+            Some(stage) => format!("--challenge {} --seed {}", stage.name, self.number),
+            None => format!("--seed {}", self.number),
+        }
+    }
+
     /// Whether the nodes' names differ from those in the scenario.
     pub fn has_own_names(&self) -> bool {
         self.names != numbered(self.options.nodes)

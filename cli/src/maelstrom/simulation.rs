@@ -196,7 +196,7 @@ pub fn keep(test: &Test, store: &Store) -> Result<String, String> {
         true => String::new(),
         false => format!(", and so does `happens-before run {}`", file.display()),
     };
-    Ok(format!("--seed {} repeats this run exactly{replay}.\n", test.number))
+    Ok(format!("{} repeats this run exactly{replay}.\n", test.replay_flags()))
 }
 
 /// Shrinks a test that violates this check, and stores the result. Returns the lines that show it,

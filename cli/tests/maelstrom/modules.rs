@@ -369,6 +369,23 @@ fn a_stage_is_passed_only_with_all_its_seeds() {
     place.expect(&stage("raft-2"), 1, &["protocol raft-lab", "Replay it"]);
 }
 
+#[test]
+#[ignore = "long"]
+fn the_last_stage_repeats_the_varied_runs_of_the_stage_before() {
+    let place = Place::new();
+    let forward = "node.rpc(this.leader, { ...m.body, forwarded: true }, { timeout: 400 })";
+    let retry = format!(
+        "{forward}.catch((e) => {{ if (e.code === 0 && this.leader) return {forward}; throw e; }})"
+    );
+    let raft = include_str!("../../../tests/lab/rafts/tuned.js");
+    place.write("node.js", raft.replace(forward, &retry));
+    let test = |flags| format!("maelstrom test --bin node.js --no-shrink --challenge {flags}");
+    let replay = "--challenge raft-4 --seed 3.1 repeats this run exactly";
+    place.expect(&test("raft-5 --seed 3"), 1, &["Varied run 2 of 2", replay, "forwarded"]);
+    place.expect(&test("raft-4 --seed 3.1"), 1, &["forwarded"]);
+    place.expect(&test("raft-5 --seed 3 --variations 0"), 0, &["only a part of raft-5"]);
+}
+
 fn scenario(module: &str) -> String {
     format!(
         "protocol maelstrom\nmodule {module}\nnodes 2\nset workload broadcast\n\

@@ -25,6 +25,8 @@ pub struct Stage {
     pub seeds: u64,
     /// How many varied runs each of those seeds has.
     pub(super) variations: u32,
+    /// The name of the stage that it [repeats](Self::repeated).
+    pub(super) repeats: Option<&'static str>,
     /// The lines that all its scenarios have.
     pub(super) settings: &'static str,
     /// The checks that are about what it teaches. The others can fail too.
@@ -62,6 +64,7 @@ pub const STAGES: &[Stage] = &[
         title: "A single server",
         seeds: 5,
         variations: 0,
+        repeats: None,
         settings: "",
         checks: CHECKS.split_at(3).0,
         sizes: &[1],
@@ -72,6 +75,7 @@ pub const STAGES: &[Stage] = &[
         title: "Elections",
         seeds: 10,
         variations: 0,
+        repeats: None,
         settings: "order fifo\nset replication off\n",
         checks: CHECKS.split_at(5).0,
         sizes: SMALL_SIZES,
@@ -82,6 +86,7 @@ pub const STAGES: &[Stage] = &[
         title: "Log replication",
         seeds: 10,
         variations: 1,
+        repeats: None,
         settings: "order fifo\n",
         checks: CHECKS.split_at(10).0,
         sizes: SMALL_SIZES,
@@ -92,6 +97,7 @@ pub const STAGES: &[Stage] = &[
         title: "Partitions",
         seeds: 40,
         variations: 1,
+        repeats: None,
         settings: "",
         checks: CHECKS,
         sizes: SIZES_FROM_TWO,
@@ -115,6 +121,9 @@ pub const STAGES: &[Stage] = &[
         title: "Crashes and the disk",
         seeds: 40,
         variations: 1,
+        // A finished Raft is often tested on this stage alone, whose own runs spend their time on
+        // crashes and slow disks, and so miss some mistakes that only the network shows.
+        repeats: Some("raft-4"),
         // A sync takes longer than a message, so a message that does not wait for it gets ahead.
         settings: "disk 8ms..12ms\n",
         checks: CHECKS,

@@ -26,7 +26,13 @@ impl Stage {
         self.variations
     }
 
-    /// All runs that it is judged on, in order.
+    /// An earlier stage. After its own runs, this one is also judged on the first varied run of each of
+    /// that stage's seeds.
+    pub fn repeated(&self) -> Option<&'static Stage> {
+        self.repeats.and_then(Stage::named)
+    }
+
+    /// Its own runs, in order.
     pub fn runs(&self) -> impl Iterator<Item = RunNumber> + use<> {
         let seeds = self.seeds;
         let round = move |variation| (1..=seeds).map(move |seed| RunNumber { seed, variation });

@@ -17,7 +17,7 @@ export type Client = Pick<WorkerClient<Request, Response>, "ask" | "dismiss">;
 
 const LIMIT_SECONDS = 60;
 /** A stage of the Raft lab takes many runs. */
-const LAB_LIMIT_SECONDS = 600;
+const LAB_LIMIT_SECONDS = 1_200;
 
 async function startWebWorker(engine: Request): Promise<Client> {
   const { default: url } = await import("./replay-worker.ts?worker&url");
