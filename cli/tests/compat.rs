@@ -44,6 +44,18 @@ fn a_stored_design_that_crashes_under_load_keeps_its_digest() {
 }
 
 #[test]
+fn a_stored_scenario_without_an_end_keeps_its_length_and_its_digest() {
+    let file = stored("stored-0538a162/no-end.hb");
+    let report = json(command().arg("run").arg(&file));
+    assert_eq!((&report["status"], &report["ended_us"]), (&"holds".into(), &10_000_000.into()));
+    let digest = output(command().arg("digest").arg(&file));
+    assert_eq!(report["digest"], digest.trim());
+    assert!(read("stored-0538a162/no-end.hb").contains(&format!("# digest: {}", digest.trim())));
+    assert!(!output(command().arg("test").arg(&file)).contains("note"));
+    assert!(output(command().arg("run").arg(&file)).contains("pay $20"));
+}
+
+#[test]
 fn a_released_varied_run_keeps_its_scenario() {
     let broadcast = "-w broadcast --node-count 3 --time-limit 4 --nemesis partition,pause";
     for (program, flags, run) in [

@@ -95,7 +95,7 @@ fn problems<'a>(files: &'a [Released], mut played: Played<'a>) -> Vec<String> {
 fn the_scenarios_of_every_release_pass_with_their_digests() {
     let files = released_scenarios::all();
     let releases = files.chunk_by(|a, b| a.release == b.release);
-    assert_eq!(releases.map(<[_]>::len).collect::<Vec<_>>(), [184, 457, 565, 10, 10]);
+    assert_eq!(releases.map(<[_]>::len).collect::<Vec<_>>(), [184, 457, 565, 10, 10, 4]);
     let problems = problems(&files, played_in_catalogue());
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

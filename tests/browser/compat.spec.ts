@@ -52,6 +52,8 @@ test("a link of 2084938 opens at its instant, and the stored recordings play", a
   await playRecording(page, "stored-605aec2d/library.jsonl");
   const rows = page.getByRole("group", { name: /^The rows/ });
   await expect(rows.getByRole("button", { name: /^Step \d.*n4 restarts/ })).toBeVisible();
+  await playRecording(page, "stored-0538a162/stall.jsonl");
+  await expect(player(page)).toContainText("The download ends");
 });
 
 test("the storage of 5bf15d32 keeps its lessons, its playlist and its program", async ({

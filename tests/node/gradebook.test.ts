@@ -168,6 +168,7 @@ test.each([
   ["7387fcc0", 44, []],
   ["23ff923f", 47, ["solution"]],
   ["605aec2d", 6, ["failed"]],
+  ["0538a162", 25, Array<string>(6).fill("failed")],
 ])("a progress file of %s has its %i verified answers", async (release, verified, others) => {
   const content = readFileSync(`tests/compat/stored-${release}/progress.json`, "utf8");
   const gradebook = new Gradebook(lessons);

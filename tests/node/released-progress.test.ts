@@ -5,6 +5,7 @@ import { compileCourse } from "../../scripts/build/course/compile.js";
 import { withSolution } from "../../web/player/scenario/tasks.js";
 import { stepCalled } from "../../web/site/answers/origin.js";
 import { tasksOf } from "../../web/site/course/claims.js";
+import { Itinerary } from "../../web/site/course/itinerary.js";
 import { optionCalled, taskKeys } from "../../web/site/course/keys.js";
 import { lessonsOf } from "../../web/site/course/library.js";
 import { isScored } from "../../web/site/course/model.js";
@@ -19,7 +20,8 @@ const KEYS = Object.keys(JSON.parse(STORAGE["happens-before.course"] ?? ""));
 /** The titles of each released lesson's steps, in the order of their addresses. */
 const RELEASED: Record<string, string[]> = json("tests/node/released-steps.json");
 
-const lessons = lessonsOf(compileCourse().course);
+const { course } = compileCourse();
+const lessons = lessonsOf(course);
 const tasks = tasksOf(lessons);
 const tasksWith = (key: string) =>
   tasks.filter(({ lesson, step, task }) => taskKeys(lesson, step, task.goal).includes(key));
@@ -59,6 +61,7 @@ test.each([
   ["7387fcc0", 44],
   ["23ff923f", 48],
   ["605aec2d", 7],
+  ["0538a162", 31],
 ])(
   "a progress file of %s is imported with its %i tasks and its predictions",
   async (release, count) => {
@@ -86,6 +89,18 @@ test.each([
   expect([...proofs.values()].filter(Boolean)).toHaveLength(count);
   const predicted = lessons.filter(({ name }) => predictions.has(name));
   expect(predicted.filter((it) => !progress.isDone(it) || progress.answerTo(it) < 0)).toEqual([]);
+  expect(Object.fromEntries(stored)).toEqual(storage);
+});
+
+test("the storage of 0538a162 has the essentials done, with the tasks and predictions of its file", async () => {
+  const storage = json("tests/compat/stored-0538a162/local-storage.json");
+  const { collect, progress, stored } = await openBrowser(new Map(Object.entries(storage)));
+  const { predictions, tasks: proofs } = collect(lessons, "");
+  const exported = json("tests/compat/stored-0538a162/progress.json");
+  expect(Object.fromEntries(predictions)).toEqual(inPresentWords(exported.predictions));
+  expect([...proofs.values()].filter(Boolean)).toHaveLength(31);
+  const essentials = Itinerary.called(course, "essentials");
+  expect(essentials && progress.lessonsDoneIn(essentials)).toBe(12);
   expect(Object.fromEntries(stored)).toEqual(storage);
 });
 

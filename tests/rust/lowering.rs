@@ -39,9 +39,9 @@ fn the_catalogue_and_the_stored_files_survive_the_round_trip() {
     }
     let mut unread = Vec::new();
     // The varied runs are all of users' programs.
-    let varied = root().join("tests/compat/varied-605aec2d");
+    let is_varied = |path: &Path| path.iter().any(|it| it.to_string_lossy().starts_with("varied-"));
     let files = files_under(&root().join("tests/compat"), "hb");
-    for path in files.into_iter().filter(|path| !path.starts_with(&varied)) {
+    for path in files.into_iter().filter(|path| !is_varied(path)) {
         match parse(&fs::read_to_string(&path).unwrap(), VOCABULARIES) {
             Ok(scenario) => assert_round_trip(&scenario, &path.display().to_string()),
             Err(_) => unread.push(path.file_name().unwrap().to_owned()),

@@ -430,6 +430,7 @@ fn released_recordings_open_with_all_their_events_and_diagrams() {
         include_str!("../compat/stored-23ff923f/design.jsonl"),
         include_str!("../compat/stored-23ff923f/violation.jsonl"),
         include_str!("../compat/stored-605aec2d/library.jsonl"),
+        include_str!("../compat/stored-0538a162/stall.jsonl"),
     ] {
         let parse = |line| serde_json::from_str(line).expect("JSON");
         let lines: Vec<serde_json::Value> = file.lines().map(parse).collect();
@@ -454,9 +455,11 @@ fn released_recordings_open_with_all_their_events_and_diagrams() {
         recorded.seek(recorded.end_us());
         let mut verdicts = recorded.verdicts();
         // A property of a library's test is stored only as a violation, and gains its verdict here.
-        if title == "tikv vote-not-saved" {
+        let properties =
+            [("tikv vote-not-saved", "One leader per term"), ("lost", "The download ends")];
+        if let Some((_, property)) = properties.into_iter().find(|it| it.0 == title) {
             let own = verdicts.pop().expect("a verdict");
-            assert_eq!((&*own.plain, own.fails), ("One leader per term", true));
+            assert_eq!((&*own.plain, own.fails), (property, true));
         }
         assert_eq!(serde_json::to_value(verdicts).expect("JSON"), end["verdicts"], "{title}");
     }

@@ -69,7 +69,7 @@ fn a_released_store_passes_and_its_bug_is_found() {
 #[test]
 fn a_released_varied_run_keeps_its_scenario() {
     let Ok(run) = env::var("HAPPENS_BEFORE_SEED") else {
-        for run in ["0.1", "7.9", "18.3"] {
+        for run in ["0.1", "7.9", "18.3", "0.w1", "17.w7", "18.w9"] {
             let mut again = Command::new(env::current_exe().expect("this program"));
             again.args(["compat::a_released_varied_run_keeps_its_scenario", "--exact"]);
             let output = again.env("HAPPENS_BEFORE_SEED", run).output().expect("it starts");
@@ -89,8 +89,9 @@ fn a_released_varied_run_keeps_its_scenario() {
     for (program, result) in [("outbox", library.try_run()), ("primary", store.try_run())] {
         let failure = result.expect_err("it panics");
         assert!(failure.statement.contains("on purpose"), "{failure}");
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/compat/varied-605aec2d");
-        let path = format!("{folder}/{program}-{run}.hb");
+        let compat = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/compat");
+        let release = if run.contains('w') { "0538a162" } else { "605aec2d" };
+        let path = format!("{compat}/varied-{release}/{program}-{run}.hb");
         assert_eq!(failure.text, fs::read_to_string(&path).expect(&path), "{path}");
     }
 }

@@ -16,3 +16,6 @@ mod release_23ff923f;
 
 #[rustfmt::skip]
 mod release_605aec2d;
+
+#[rustfmt::skip]
+mod release_0538a162;
