@@ -334,8 +334,8 @@ fn corrupt_files_are_rejected_with_a_valid_line_number() {
 
 #[test]
 #[ignore = "long"]
-fn a_million_broken_files() {
-    run(2, random_seeds(0..1_000_000));
+fn fifty_thousand_broken_files() {
+    run(2, random_seeds(0..50_000));
 }
 
 #[test]

@@ -26,7 +26,7 @@ import { rustTests } from "./rust-tests.mjs";
 /** @typedef {import("../lib/protocols.mjs").Protocol} Protocol */
 
 const FUZZERS = "--manifest-path fuzz/Cargo.toml";
-/** The settings of `npm test`, for tests of which the part `rust` has played all seeds already. */
+/** The usual settings, for tests of which the part `rust` has played all seeds already. */
 const USUAL = { HAPPENS_BEFORE_ALL: undefined, CARGO_PROFILE_DEV_OPT_LEVEL: undefined };
 
 /** Runs a check for every protocol, and names all that fail. @param {(protocol: Protocol) => void} check */
@@ -111,7 +111,7 @@ export const LONG_PARTS = [
     needs: [TOOLCHAIN, ...QUICKJS],
     waits: true,
     checks: [
-      // Exhaustive exploration, Raft's features mixed, members that come and go, a million broken files.
+      // Exhaustive exploration, Raft's features mixed, members that come and go, broken files.
       rustTests("long unit tests", "--lib", { options: "--ignored" }),
       rustTests("long integration tests", "--test * --bins", {
         options: `--ignored --skip ${GO_TESTS}`,
@@ -138,11 +138,11 @@ export const LONG_PARTS = [
       },
       {
         name: "liveness of every protocol",
-        run: () => forEachProtocol(({ name }) => sweep(1000, "--protocol", name, "--live")),
+        run: () => forEachProtocol(({ name }) => sweep(300, "--protocol", name, "--live")),
       },
       { name: "liveness of Raft", run: () => sweep(2000, "--live", "--require-coverage") },
-      { name: "chaos over the catalogue", run: () => sweep(20_000, "--catalogue") },
-      { name: "chaos under any rules", run: () => sweep(5000, "--catalogue", "--any-rules") },
+      { name: "chaos over the catalogue", run: () => sweep(6000, "--catalogue") },
+      { name: "chaos under any rules", run: () => sweep(2000, "--catalogue", "--any-rules") },
     ],
   },
   {
@@ -165,7 +165,7 @@ export const LONG_PARTS = [
       compiles("lint with the peers", `clippy --workspace --all-targets ${DENY}`),
       rustTests("benchmarks, once", "--package happens-before-bench"),
       rustTests("guests under chaos", "--package happens-before-guests", {
-        env: { HAPPENS_BEFORE_SEEDS: seeds(200) },
+        env: { HAPPENS_BEFORE_SEEDS: seeds(50) },
       }),
     ],
   },

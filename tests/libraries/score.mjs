@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { Failure, ROOT } from "../../scripts/lib/stages.mjs";
+import { tonights } from "../nightly.mjs";
 import { CARGO_ENV } from "./cargo.mjs";
 import { LISTS } from "./lists.mjs";
 import { plant } from "./plant.mjs";
@@ -86,10 +87,11 @@ if (values.update && values.replay)
 const rows = readFileSync(RESULTS, "utf8").trimEnd().split(/\r?\n/).slice(1);
 const results = new Map(rows.map((row) => [row.split("\t", 2).join("\t"), row]));
 const all = LISTS.flatMap(({ library, bugs }) => bugs.map((bug) => ({ library, bug })));
-const chosen = all.filter(
-  ({ library, bug }) =>
-    positionals.length === 0 || positionals.includes(library) || positionals.includes(bug.name),
+const named = all.filter(
+  ({ library, bug }) => positionals.includes(library) || positionals.includes(bug.name),
 );
+const usual = values.replay ? tonights(all) : all;
+const chosen = positionals.length > 0 ? named : usual;
 if (chosen.length === 0)
   throw new Failure(`no library or bug is called ${positionals.join(" or ")}`);
 

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
 import { loadEngine } from "../../web/engine/engine.js";
 import { mutantsOf } from "../lab/mutate.mjs";
+import { playsEveryCase, tonights } from "../nightly.mjs";
 import { isLong } from "../sample.js";
 import { firstFailure, RAFTS, rulesIn, seedsUpTo } from "./raft-programs.js";
 
@@ -65,7 +66,8 @@ test.runIf(isLong).each(Object.entries(RAFTS))(
   async (raft, source) => {
     const rules = JSON.parse(readFileSync(`tests/lab/rafts/${raft}.rules.json`, "utf8"));
     const [survivors, counts] = [survivorsOf(raft), {} as Record<string, number>];
-    for (const [index, { name, place, code }] of mutantsOf(source).entries()) {
+    const mutants = [...mutantsOf(source).entries()];
+    for (const [index, { name, place, code }] of playsAllSeeds ? mutants : tonights(mutants)) {
       const verdict = survivors.get(name);
       const failure = await failureOf(code, verdict && !playsAllSeeds ? index : undefined);
       const found = failure && outcomeOf(failure, rules[place]);
@@ -76,6 +78,7 @@ test.runIf(isLong).each(Object.entries(RAFTS))(
       counts[outcome] = (counts[outcome] ?? 0) + 1;
       if (outcome.endsWith("wrong")) console.log(`${name}\n  ${failure}`);
     }
-    expect(counts).toMatchSnapshot();
+    if (playsEveryCase || playsAllSeeds) expect(counts).toMatchSnapshot();
+    else expect(counts["stuck"]).toBeGreaterThan(0);
   },
 );

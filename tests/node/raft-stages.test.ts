@@ -3,6 +3,7 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { labTest } from "../../web/engine/builds.js";
 import { loadEngine } from "../../web/engine/engine.js";
+import { tonights } from "../nightly.mjs";
 import { isLong } from "../sample.js";
 import {
   CLASSIC_BUGS,
@@ -43,7 +44,7 @@ describe("correct programs", { timeout: HOUR_MS }, () => {
         await firstFailure(
           stage,
           program(),
-          seedsUpTo(200).map((seed) => 40 + seed),
+          tonights(seedsUpTo(200)).map((seed) => 40 + seed),
         ),
       ).toBeUndefined();
     },
@@ -58,7 +59,7 @@ describe("correct programs", { timeout: HOUR_MS }, () => {
     ...[...STYLES, ...QUIRKS].map(([name, edits]): [string, string] => [name, program(...edits)]),
   ];
 
-  test.each(others.filter(([name]) => isLong || QUICK_RAFTS.test(name)))(
+  test.each(isLong ? tonights(others) : others.filter(([name]) => QUICK_RAFTS.test(name)))(
     "another Raft passes: %s",
     async (_, code) => {
       for (const stage of isLong ? [2, 3, 4, 5] : [5])
@@ -141,7 +142,7 @@ describe("wrong programs", { timeout: HOUR_MS }, () => {
     },
   );
 
-  test.runIf(isLong).each(CLASSIC_BUGS)(
+  test.runIf(isLong).each(tonights(CLASSIC_BUGS))(
     "$name is caught in other Rafts",
     async ({ stage, edits, rule }) => {
       // Before stage 4, a delayed vote also delays the pre-votes queued after it.

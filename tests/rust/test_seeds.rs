@@ -1,4 +1,4 @@
-//! The seeds that a random test plays: a share of them in `npm test`, all in `npm run test:all`.
+//! The seeds that a random test plays: a share of them on every push, all in `npm run test:all`.
 #![allow(dead_code, reason = "several crates include this file, and each uses a part")]
 
 extern crate std;
@@ -6,12 +6,18 @@ extern crate std;
 use core::ops::Range;
 use std::env::var_os;
 
-/// `npm test` plays one seed in this many.
+/// The tests of every push play one seed in this many.
 const SHARE: u64 = 3;
 
 /// How many of `all` runs to play: all of them when `HAPPENS_BEFORE_ALL` is set, else a share.
 pub fn test_runs(all: u64) -> u64 {
     if var_os("HAPPENS_BEFORE_ALL").is_some() { all } else { all.div_ceil(SHARE) }
+}
+
+/// The long suite plays one in this many of a large set of cases: one in four, or all of them with
+/// `npm run test:all -- --every-case`.
+pub fn nightly_share() -> u64 {
+    if var_os("HAPPENS_BEFORE_EVERY_CASE").is_some() { 1 } else { 4 }
 }
 
 /// The seeds of a test whose claim holds for any seed. `npm test -- --new-seeds` changes them by

@@ -8,7 +8,7 @@ mod audits;
 mod cases;
 mod subjects;
 
-use crate::test_seeds::random_seeds;
+use crate::test_seeds::{nightly_share, random_seeds};
 use audits::{Harm, Seen};
 use cases::{Case, Cluster, END_MS, Texts};
 use happens_before::draw::Purpose;
@@ -252,7 +252,7 @@ fn no_verdict_contradicts_the_audit_in_a_sample() {
 }
 
 #[test]
-#[ignore = "plays every case"]
+#[ignore = "long"]
 fn no_verdict_contradicts_the_audit() {
-    assert_no_wrong_verdict(1);
+    assert_no_wrong_verdict(nightly_share());
 }

@@ -3,7 +3,7 @@
 use super::generate::Design;
 use super::plant::{self, KINDS, Plant};
 use super::{findings, played, source};
-use crate::test_seeds::fixed_seeds;
+use crate::test_seeds::{fixed_seeds, nightly_share};
 use happens_before::design::answers::{Inquiry, Report};
 use happens_before::design::{Metric, Period, Subject};
 use happens_before_test::parallel;
@@ -161,8 +161,9 @@ fn two_causes_are_both_named_and_none_is_made_up() {
     assert_eq!(measure(fixed_seeds(0..4), 0), [(Grade::Right, 4)].into());
 }
 
-/// `bench/SCORES.md` has the figures of these seeds.
-fn assert_score(causes: usize, cases: u64, right_percent: u64, wrong_percent: u64) {
+/// `bench/SCORES.md` has the figures of all these seeds.
+fn assert_score(causes: usize, all_cases: u64, right_percent: u64, wrong_percent: u64) {
+    let cases = all_cases / nightly_share();
     let grades = measure(fixed_seeds(20_000..20_000 + cases), causes);
     let count = |grade| grades.get(&grade).map_or(0, |it| *it as u64);
     assert!(100 * count(Grade::Right) >= right_percent * cases, "{grades:?}");

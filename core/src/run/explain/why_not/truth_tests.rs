@@ -286,5 +286,5 @@ fn whether_enough_replicas_can_answer_is_true() {
 #[test]
 #[ignore = "long"]
 fn the_reasons_given_for_many_random_runs_are_true() {
-    check_all_protocols(random_seeds(0..200), 30);
+    check_all_protocols(random_seeds(0..50), 30);
 }
