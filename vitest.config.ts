@@ -27,6 +27,8 @@ const filesWith = (pattern: RegExp) =>
 const WITH_COMMAND = filesWith(/from "\.\/command\.js"/);
 /** These replace modules, globals or timers, so each needs a process of its own. */
 const WITH_MOCKS = filesWith(/\bvi\s*\./).filter((file) => !WITH_COMMAND.includes(file));
+/** Plays every scenario, which has a line of its own in the table of results. */
+const SCENARIOS = "tests/node/scenarios.test.ts";
 
 export default defineConfig({
   define: addressConstants(),
@@ -42,11 +44,12 @@ export default defineConfig({
         test: {
           name: "plain",
           include: ["web/**/*.test.ts", "tests/node/**/*.test.ts"],
-          exclude: [...WITH_COMMAND, ...WITH_MOCKS],
+          exclude: [SCENARIOS, ...WITH_COMMAND, ...WITH_MOCKS],
           isolate: false,
           setupFiles: "tests/node/fresh-modules.ts",
         },
       },
+      { extends: true, test: { name: "scenarios", include: [SCENARIOS] } },
       { extends: true, test: { name: "mocks", include: WITH_MOCKS } },
       { extends: true, test: { name: "command", include: WITH_COMMAND } },
     ],

@@ -1,6 +1,7 @@
-// `npm test`: sets up what is missing and runs the parts of the tests that are short enough to run
-// often. `npm run test:all` runs all parts, with all seeds. Both end with a table of results.
-// After `--`, words choose parts by their name, or else checks whose name contains the word.
+// Sets up what is missing, runs tests, and ends with a table of results. `npm test` runs the quick
+// checks, and `npm run test:ci` the other checks of every push. `npm run test:all` runs both with all
+// their seeds, and the long parts. After `--`, words choose parts by their name, or else checks whose
+// name contains the word. `npm test` runs all of a part that is named.
 import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";
 import { commandLine, Failure } from "./lib/stages.mjs";
@@ -9,16 +10,21 @@ import { WANTS_SLOWEST } from "./test/report.mjs";
 import { runParts } from "./test/runner.mjs";
 
 const USAGE =
-  "npm test -- [PART or WORD...] [--list] [--slowest] [--new-seeds | --first-seed NUMBER]";
+  "npm test -- [PART or WORD...] [--list] [--slowest] [--every-case] [--new-seeds | --first-seed NUMBER]";
 /** New seeds begin below this. Some tests compute with their seed. */
 const FIRST_SEED_MAX = 1_000_000_000;
+const LARGER_SUITES = `These were the quick tests. There are larger suites:
+  npm run test:ci    The other tests of every push: unit tests, random runs, the whole page and the releases
+  npm run test:all   Both with all their seeds, and the long tests, which take a night`;
 
 const { values, positionals } = commandLine(USAGE, () => {
   const read = parseArgs({
     options: {
       all: { type: "boolean" },
+      ci: { type: "boolean" },
       list: { type: "boolean" },
       slowest: { type: "boolean" },
+      "every-case": { type: "boolean" },
       "new-seeds": { type: "boolean" },
       "first-seed": { type: "string" },
     },
@@ -34,29 +40,41 @@ if (values.all) {
   // The long tests play enough runs to repay optimising every crate.
   process.env["CARGO_PROFILE_DEV_OPT_LEVEL"] = "1";
 }
+if (values["every-case"]) process.env["HAPPENS_BEFORE_EVERY_CASE"] = "1";
 if (values.slowest) process.env[WANTS_SLOWEST] = "1";
 const firstSeed = values["new-seeds"] ? String(randomInt(FIRST_SEED_MAX)) : values["first-seed"];
 if (firstSeed !== undefined) process.env["HAPPENS_BEFORE_FIRST_SEED"] = firstSeed;
 
 // The parts read the environment.
-const { SHORT_PARTS } = await import("./test/parts.mjs");
+const { CI_PARTS, QUICK_PARTS, SHORT_PARTS } = await import("./test/parts.mjs");
 const { LONG_PARTS, OUTSIDE_CRATES } = await import("./test/long-parts.mjs");
 const { LINT_PARTS } = await import("./test/lint-parts.mjs");
-const parts = values.all ? [...SHORT_PARTS, ...LONG_PARTS] : SHORT_PARTS;
 /** Released command lines, such as `npm test -- lint` and `npm test -- manifests`, name these. */
 const onRequest = values.all ? LINT_PARTS : [...LINT_PARTS, OUTSIDE_CRATES];
 
+/** The npm script, what it runs without words, and the parts that words choose from. */
+function suite() {
+  const all = [...SHORT_PARTS, ...LONG_PARTS];
+  if (values.all) return { script: "test:all", usual: all, parts: all };
+  if (values.ci) return { script: "test:ci", usual: CI_PARTS, parts: CI_PARTS };
+  return { script: "test", usual: QUICK_PARTS, parts: SHORT_PARTS };
+}
+const { script, usual, parts } = suite();
+
 if (values.list) {
-  console.log(`${listOf(parts)}\n\nOnly if you name them:\n${listOf(onRequest)}`);
+  const named = [...(usual === QUICK_PARTS ? CI_PARTS : []), ...onRequest];
+  console.log(`${listOf(usual)}\n\nOnly if you name them:\n${listOf(named)}`);
 } else {
-  const chosen = commandLine(USAGE, () => choose(parts, positionals, onRequest));
+  const chosen =
+    positionals.length === 0
+      ? usual
+      : commandLine(USAGE, () => choose(parts, positionals, onRequest));
   if (firstSeed !== undefined) {
     const words = positionals.map((word) => (word.includes(" ") ? `"${word}"` : word));
     const args = [...words, "--first-seed", firstSeed].join(" ");
-    const again = `npm run ${values.all ? "test:all" : "test"} -- ${args}`;
-    const note = `Random tests begin at seed ${firstSeed}. To repeat this run: ${again}`;
+    const note = `Random tests begin at seed ${firstSeed}. To repeat this run: npm run ${script} -- ${args}`;
     console.log(note);
     process.once("exit", () => console.log(note));
   }
-  await runParts(chosen);
+  await runParts(chosen, chosen === QUICK_PARTS ? LARGER_SUITES : undefined);
 }

@@ -1,4 +1,4 @@
-// Keeps the time of `npm test` independent of how many scenarios, protocols and lessons there are.
+// Keeps the time of a push's tests independent of how many scenarios, protocols and lessons there are.
 
 /** Whether this is `npm run test:all`. */
 export const isLong = process.env["HAPPENS_BEFORE_ALL"] !== undefined;

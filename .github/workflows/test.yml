@@ -23,27 +23,7 @@ jobs:
       - uses: ./.github/actions/engines
       - run: npm run lint
 
-  # This job and the next one are `npm test`.
-  parts:
-    needs: engines
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 24]
-        parts:
-          - package units
-          - browser
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: ${{ matrix.node }}
-      - uses: ./.github/actions/engines
-      - run: .ci/run ${{ matrix.parts }}
-
-  # Both parts need the build of the Rust tests, and only `command` depends on Node's version.
+  # With the job `parts`, this runs each test once on Node 20. Its steps share one native build.
   native:
     needs: engines
     runs-on: ubuntu-latest
@@ -54,11 +34,36 @@ jobs:
         with:
           node-version: 20
       - uses: ./.github/actions/engines
-      - run: .ci/run rust command
+      - run: npm test
+      - run: npm run test:ci -- rust command
+        if: ${{ !cancelled() }}
       - uses: actions/setup-node@v7
         with:
           node-version: 24
-      - run: .ci/run command
+      - run: npm test -- command
+
+  # The part `rust` does not depend on Node's version, so only the others run on Node 24 too.
+  parts:
+    needs: engines
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - node: 20
+            run: npm run test:ci -- package browser
+          - node: 24
+            run: npm test -- package units
+          - node: 24
+            run: npm test -- browser
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+      - uses: ./.github/actions/engines
+      - run: ${{ matrix.run }}
 
   rust:
     strategy:

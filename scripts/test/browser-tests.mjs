@@ -27,11 +27,11 @@ const timingOf = ({ file, title, tests }) => ({
 
 const results = () => specs(JSON.parse(readFileSync(RESULTS, "utf8")));
 
-/** @param {string} folder */
-export function browserTests(folder) {
+/** @param {string} folder @param {...string} options For Playwright. */
+export function browserTests(folder, ...options) {
   rmSync(RESULTS, { force: true });
   try {
-    const playwright = ["node_modules/@playwright/test/cli.js", "test"];
+    const playwright = ["node_modules/@playwright/test/cli.js", "test", ...options];
     run(process.execPath, playwright, { HAPPENS_BEFORE_TESTS: folder });
   } catch (error) {
     if (!existsSync(RESULTS)) throw error;

@@ -9,6 +9,7 @@ import { slowestTests, table, WANTS_SLOWEST } from "./report.mjs";
  * `compile` comes before `run`, and each is timed. A check that runs many tests returns their times.
  * @typedef {object} Check
  * @property {string} name
+ * @property {boolean} [isQuick] Whether a plain `npm test` runs it.
  * @property {() => void | Promise<void>} [compile]
  * @property {(() => void | Timing[] | Promise<void | Timing[]>) | undefined} [run]
  */
@@ -18,7 +19,7 @@ import { slowestTests, table, WANTS_SLOWEST } from "./report.mjs";
  * @typedef {{ name: string, needs: Stage[], checks: Check[], runsBeside?: boolean, waits?: boolean }} Part
  */
 
-/** Set in the process of a part that runs beside the others. */
+/** Set in the process of a part that runs beside the others. It has the names of that part's checks. */
 const IS_CHILD = "HAPPENS_BEFORE_TEST_PART";
 
 /** @param {string} part @param {string} name @param {Row["result"]} result @returns {Row} */
@@ -49,10 +50,11 @@ async function attempt(part, { name, compile, run }) {
 
 /** Starts a part in a process of its own. The result waits for its rows.
  * @param {Part} part @returns {() => Promise<Row[]>} */
-function startBeside({ name }) {
+function startBeside({ name, checks }) {
   console.log(`\n== ${name}: begins beside the next parts, and reports when they have ended`);
   const all = process.argv.includes("--all") ? ["--all"] : [];
-  const finish = beside(["scripts/test.mjs", name, ...all], { [IS_CHILD]: "1" });
+  const wanted = JSON.stringify(checks.map((check) => check.name));
+  const finish = beside(["scripts/test.mjs", name, ...all], { [IS_CHILD]: wanted });
   return async () => {
     console.log(`\n== ${name}: waiting for its end`);
     /** @type {Row[] | undefined} */
@@ -95,21 +97,28 @@ export async function resultsOf(parts) {
   return [...prepared.values(), ...rows];
 }
 
+/** Runs the checks that the parent process has named, and sends it their rows.
+ * @param {Part[]} parts @param {string[]} names */
+async function runForParent(parts, names) {
+  const rows = await resultsOf(
+    parts.map((part) => ({ ...part, checks: part.checks.filter((it) => names.includes(it.name)) })),
+  );
+  const own = rows.filter((row) => row.part !== "set-up" || row.result !== "passed");
+  process.send?.(own, () => process.exit());
+}
+
 /** Runs the parts and prints the table. The process fails unless everything passed.
- * @param {Part[]} parts */
-export async function runParts(parts) {
+ * @param {Part[]} parts @param {string} [footer] What to print below the table. */
+export async function runParts(parts, footer) {
   process.chdir(ROOT);
-  const isChild = process.env[IS_CHILD] !== undefined;
+  const wanted = process.env[IS_CHILD];
   delete process.env[IS_CHILD];
+  if (wanted !== undefined) return runForParent(parts, JSON.parse(wanted));
   const began = performance.now();
   const rows = await resultsOf(parts);
-  if (isChild) {
-    const own = rows.filter((row) => row.part !== "set-up" || row.result !== "passed");
-    process.send?.(own, () => process.exit());
-    return;
-  }
   if (process.env[WANTS_SLOWEST] !== undefined) console.log(`\n${slowestTests(rows)}`);
   console.log(`\n${table(rows, (performance.now() - began) / 1000)}`);
+  if (footer !== undefined) console.log(`\n${footer}`);
   // Once more at the end, where a log that was cut still has it.
   for (const { name, why } of rows) if (why !== undefined) console.error(`FAILED: ${name}: ${why}`);
   if (rows.some(({ result }) => result !== "passed")) process.exit(1);

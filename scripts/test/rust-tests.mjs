@@ -42,15 +42,15 @@ async function runAndTime(args, env) {
 /**
  * The check that runs `cargo test`.
  * @param {string} name
- * @param {string} targets Cargo's flags that choose the tests, such as `--tests`.
+ * @param {string | (() => string)} targets Cargo's flags that choose the tests, such as `--tests`.
  * @param {{ options?: string, env?: Record<string, string> }} [settings] `options` go to the tests.
  */
 export function rustTests(name, targets, { options, env = {} } = {}) {
-  const cargo = ["test", ...targets.split(" ")];
-  const args = [...cargo, "--no-fail-fast", "--", ...(options?.split(" ") ?? [])];
+  const cargo = () => ["test", ...(typeof targets === "string" ? targets : targets()).split(" ")];
+  const args = () => [...cargo(), "--no-fail-fast", "--", ...(options?.split(" ") ?? [])];
   return {
     name,
-    compile: () => run("cargo", [...cargo, "--no-run"], env),
-    run: () => (process.env[WANTS_SLOWEST] ? runAndTime(args, env) : run("cargo", args, env)),
+    compile: () => run("cargo", [...cargo(), "--no-run"], env),
+    run: () => (process.env[WANTS_SLOWEST] ? runAndTime(args(), env) : run("cargo", args(), env)),
   };
 }

@@ -7,11 +7,12 @@ const RESULTS = "test-results/units.json";
 
 /** @typedef {{ name: string, assertionResults: { fullName: string, duration?: number }[] }} TestFile */
 
-/** @param {string} project One of vitest.config.ts, or `!` and one to leave out.
+/** @param {...string} projects Those of vitest.config.ts.
  * @returns {import("./report.mjs").Timing[]} */
-export function unitTests(project) {
+export function unitTests(...projects) {
   const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${RESULTS}`];
-  runNode("node_modules/vitest/vitest.mjs", ["run", "--project", project, ...reporters]);
+  const chosen = projects.flatMap((name) => ["--project", name]);
+  runNode("node_modules/vitest/vitest.mjs", ["run", ...chosen, ...reporters]);
   /** @type {{ testResults: TestFile[] }} */
   const { testResults } = JSON.parse(readFileSync(RESULTS, "utf8"));
   return testResults.flatMap(({ name, assertionResults }) =>

@@ -22,7 +22,7 @@ async function command(page: Page, words: string) {
   await page.keyboard.press("Enter");
 }
 
-test("another protocol plays in sync beside the run, and their divergence is reported", async ({
+test("another protocol plays in sync beside the run, and their divergence is reported @main", async ({
   page,
 }) => {
   await openAt(page, 1_300_000);

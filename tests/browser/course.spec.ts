@@ -32,7 +32,7 @@ test.beforeEach(({ page }) =>
   ),
 );
 
-test("a lesson is read, predicted and tried, and progress is kept until it is reset", async ({
+test("a lesson is read, predicted and tried, and progress is kept until it is reset @main", async ({
   page,
 }) => {
   await page.goto("./#course");

@@ -36,7 +36,7 @@ async function ask(page: Page, design: string, question: string) {
   await chooseFromMore(page, question);
 }
 
-test("a fault opens its run, and the answer leads back to the design", async ({ page }) => {
+test("a fault opens its run, and the answer leads back to the design @main", async ({ page }) => {
   const worker = page.waitForEvent("worker", (it) => it.url().includes("trial-worker"));
   await ask(page, DESIGN, "Find a failure");
   await worker;

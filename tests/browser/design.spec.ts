@@ -48,7 +48,7 @@ async function tabTo(page: Page, target: Locator, key = "Tab") {
   await expect(target).toBeFocused();
 }
 
-test("from the first screen, ten clicks build a cached service and crash its cache", async ({
+test("from the first screen, ten clicks build a cached service and crash its cache @main", async ({
   page,
 }) => {
   await openPage(page, "./");

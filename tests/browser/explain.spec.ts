@@ -89,7 +89,7 @@ test("a node shows what its last step changed, and a message shows why it was se
   await expect(dialog(page, "Why this happened")).toContainText("sends");
 });
 
-test("the dialog explains why there is no leader and why a client has no reply", async ({
+test("the dialog explains why there is no leader and why a client has no reply @main", async ({
   page,
 }) => {
   const timeUs = 1_000_999;

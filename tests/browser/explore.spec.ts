@@ -56,7 +56,7 @@ async function searchAndOpen(page: Page) {
 /** The number of faults in a scenario. */
 const faults = (text: string) => text.match(/(crash|restart|partition|heal)\b/g)?.length ?? 0;
 
-test("a failing seed is found, its run is shrunk and opened, and undo restores the original", async ({
+test("a failing seed is found, its run is shrunk and opened, and undo restores the original @main", async ({
   page,
 }) => {
   await openSearch(page, BROKEN);

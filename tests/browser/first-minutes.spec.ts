@@ -16,7 +16,7 @@ async function openHome(page: Page) {
   });
 }
 
-test("the home page breaks and heals by itself, and that is not the visitor's work", async ({
+test("the home page breaks and heals by itself, and that is not the visitor's work @main", async ({
   page,
 }) => {
   await openHome(page);
@@ -56,7 +56,7 @@ test("with reduced motion the home page waits to be started @long", async ({ pag
   await expect(caption(page)).toContainText("Five computers");
 });
 
-test("on a phone, the first choice comes after one tap, and is also in the picture", async ({
+test("on a phone, the first choice comes after one tap, and is also in the picture @main", async ({
   page,
 }) => {
   await page.setViewportSize(SHORT_PHONE);

@@ -30,7 +30,7 @@ async function centreOf(page: Page, node: string) {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-test("the run plays and a press on Pause stops it", async ({ page }) => {
+test("the run plays and a press on Pause stops it @main", async ({ page }) => {
   await openPage(page);
   const start = await time(page);
   await expect.poll(() => time(page)).toBeGreaterThan(start);
@@ -60,7 +60,7 @@ test("the arrows step through every caption in both directions, even between fau
   expect(await time(page)).toBeLessThan(900_000);
 });
 
-test("crashing a node from its menu adds a line, and undo removes it", async ({ page }) => {
+test("crashing a node from its menu adds a line, and undo removes it @main", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   const { x, y } = await centreOf(page, "n1");

@@ -55,7 +55,7 @@ async function openCheck(page: Page) {
 const record = (type: string, f: string, key: number, value: string) =>
   `{:process ${key % 7}, :type :${type}, :f :${f}, :key "${key}", :value ${value}}\n`;
 
-test("an invalid history shows the wrong result, and why no order explains it", async ({
+test("an invalid history shows the wrong result, and why no order explains it @main", async ({
   page,
 }) => {
   await openPage(page);

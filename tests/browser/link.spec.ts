@@ -14,7 +14,10 @@ function state(page: Page) {
   }));
 }
 
-test("reopens the same run at the same instant with the same digest", async ({ page, context }) => {
+test("reopens the same run at the same instant with the same digest @main", async ({
+  page,
+  context,
+}) => {
   await openPage(page);
   await player(page).evaluate(
     (element: Player & { pause(): void; apply(action: string): void }) => {

@@ -33,7 +33,7 @@ async function write(page: Page, code: string) {
   await page.keyboard.insertText(code);
 }
 
-test("a user picks a workload, fails with the starter code, and passes with their own", async ({
+test("a user picks a workload, fails with the starter code, and passes with their own @main", async ({
   page,
 }) => {
   const fetched: string[] = [];

@@ -90,7 +90,7 @@ export const LOOKS = [
   ["dark", WIDE],
 ] as const;
 
-/** The variants of one test, such as its viewports or themes. `npm test` has only the first. */
+/** The variants of one test, such as its viewports or themes. Only `npm run test:all` has more than the first. */
 export const variants = <T>(all: readonly T[]): T[] => sample(all, 1);
 
 /** Waits until the page is idle, twice, so that any follow-up work has finished too. */

@@ -27,7 +27,7 @@ async function openAt(page: Page, text: string, timeUs: number) {
   );
 }
 
-test("a new scenario has a working client, and the address follows its edits", async ({
+test("a new scenario has a working client, and the address follows its edits @main", async ({
   page,
   context,
 }) => {

@@ -26,7 +26,7 @@ async function choose(page: Page, file: string | { name: string; content: string
   );
 }
 
-test("a recording opens at its violation and can be watched like a run", async ({ page }) => {
+test("a recording opens at its violation and can be watched like a run @main", async ({ page }) => {
   await openPage(page);
   await choose(page, FILE);
   await expect(page.locator(".made-of")).toContainText("mistaken · 1 node · seed 0 · recorded");

@@ -12,7 +12,7 @@ const HORIZON_US = 10_000_000;
 const IN_ONE_PAGE = 12;
 const PLAYED = sample(CATALOGUE, 6);
 
-test("opens without errors or third-party requests", async ({ page, baseURL }) => {
+test("opens without errors or third-party requests @main", async ({ page, baseURL }) => {
   const complaints: string[] = [];
   const foreign: string[] = [];
   page.on("console", (message) => {

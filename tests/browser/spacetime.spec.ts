@@ -41,7 +41,7 @@ async function openAt(page: Page, name: string, timeUs: number) {
 
 const switchTo = (page: Page, view: string) => chooseFromMore(page, `View: ${view}`);
 
-test("the menu switches to the diagram at the same time, and a key switches back", async ({
+test("the menu switches to the diagram at the same time, and a key switches back @main", async ({
   page,
 }) => {
   await openPage(page);

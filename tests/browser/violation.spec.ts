@@ -29,7 +29,7 @@ async function playToViolation(page: Page) {
   await expect(page.getByRole("button", { name: "Why?" })).toBeVisible({ timeout: 20_000 });
 }
 
-test("the run stops at the event and names the violated check", async ({ page }) => {
+test("the run stops at the event and names the violated check @main", async ({ page }) => {
   await playToViolation(page);
   expect(await time(page)).toBe(violationTime());
   await expect(page.locator(".caption")).toContainText("Violated: Two leaders in term 2");

@@ -37,7 +37,7 @@ async function settle(page: Page): Promise<void> {
 }
 
 for (const controls of variants(["minimal", "full"]))
-  test(`a block fetches nothing until Play, which keeps the focus: ${controls}`, async ({
+  test(`a block fetches nothing until Play, which keeps the focus: ${controls} @main`, async ({
     page,
   }) => {
     const fetched = downloads(page);

@@ -14,7 +14,7 @@ declare global {
   }
 }
 
-test("plays under a strict policy, and leaves the page as it was", async ({ page }) => {
+test("plays under a strict policy, and leaves the page as it was @main", async ({ page }) => {
   const policy =
     "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self' data:";
   // Every global trace that a script could leave behind.

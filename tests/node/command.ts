@@ -8,4 +8,4 @@ const extension = process.platform === "win32" ? ".exe" : "";
 export const COMMAND = join(TARGET_DIR, "debug", `happens-before${extension}`);
 
 if (!existsSync(COMMAND))
-  throw new Error(`${COMMAND} is missing. Build it with: cargo test --no-run --tests`);
+  throw new Error(`${COMMAND} is missing. Build it with: cargo test --no-run`);

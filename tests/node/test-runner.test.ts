@@ -4,10 +4,11 @@ import { allProtocols } from "../../scripts/lib/protocols.mjs";
 import { choose } from "../../scripts/test/choose.mjs";
 import { LINT_PARTS } from "../../scripts/test/lint-parts.mjs";
 import { LONG_PARTS, OUTSIDE_CRATES } from "../../scripts/test/long-parts.mjs";
-import { SHORT_PARTS } from "../../scripts/test/parts.mjs";
+import { CI_PARTS, QUICK_PARTS, SHORT_PARTS } from "../../scripts/test/parts.mjs";
 import { groupsOf } from "../../scripts/test/protocol-tests.mjs";
 import { slowestTests, table } from "../../scripts/test/report.mjs";
 import { resultsOf } from "../../scripts/test/runner.mjs";
+import { FOUNDATIONS, otherTargets, QUICK_TARGETS } from "../../scripts/test/rust-targets.mjs";
 import { timingsIn } from "../../scripts/test/rust-tests.mjs";
 
 const PARTS = [...SHORT_PARTS, ...LONG_PARTS];
@@ -16,6 +17,7 @@ const chosen = (...words: string[]) => choose(SHORT_PARTS, words, [...LINT_PARTS
 const names = (...words: string[]) =>
   chosen(...words).flatMap(({ checks }) => checks.map(({ name }) => name));
 const namesOf = (parts: { name: string }[]) => parts.map(({ name }) => name).toSorted();
+const checksOf = (parts: typeof PARTS) => namesOf(parts.flatMap(({ checks }) => checks));
 const groups = (seed: number) => groupsOf(allProtocols(), seed).map(namesOf);
 
 /** Work that takes this long by the fake clock. */
@@ -37,15 +39,30 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test.each([
-  ["test.yml", SHORT_PARTS],
-  ["long-tests.yml", PARTS],
-])("the jobs of %s run the lint and each of its parts", (file, parts) => {
-  const workflow = readFileSync(`.github/workflows/${file}`, "utf8");
-  const jobs = workflow.matchAll(/^(?: {10}-| +- run: \.ci\/run) ([a-z -]+)$/gm);
-  const run = new Set([...jobs].flatMap(([, job = ""]) => job.split(" ")));
-  expect([...run].toSorted()).toEqual(namesOf(parts));
+test("the jobs of long-tests.yml run the lint and each part", () => {
+  const workflow = readFileSync(".github/workflows/long-tests.yml", "utf8");
+  const jobs = [...workflow.matchAll(/^ {10}- ([a-z -]+)$/gm)];
+  expect(jobs.flatMap(([, job = ""]) => job.split(" ")).toSorted()).toEqual(namesOf(PARTS));
   expect(workflow).toContain("- run: npm run lint\n");
+});
+
+test("every push runs the lint, and each check once", () => {
+  expect(checksOf([...QUICK_PARTS, ...CI_PARTS])).toEqual(checksOf(SHORT_PARTS));
+  const script = readFileSync(".ci/run", "utf8").match(/^npm .*(?= \|\|)/gm);
+  expect(script).toEqual(["npm run lint", "npm test", "npm run test:ci"]);
+
+  const workflow = readFileSync(".github/workflows/test.yml", "utf8");
+  const jobs = [...workflow.matchAll(/run: npm run test:ci -- (.*)$/gm)];
+  expect(jobs.flatMap(([, job = ""]) => job.split(" ")).toSorted()).toEqual(namesOf(CI_PARTS));
+  expect(workflow).toContain("- run: npm run lint\n");
+  expect(workflow).toContain("- run: npm test\n");
+});
+
+test("the two suites share no Rust test", () => {
+  const quick = `${FOUNDATIONS} ${QUICK_TARGETS}`.match(/(?<=--(?:package|test) )\S+/g) ?? [];
+  const others = otherTargets().split(" ");
+  expect(quick.filter((name) => others.includes(name))).toEqual([]);
+  expect(others).toEqual(expect.arrayContaining(["happens-before-protocols", "cli", "rust"]));
 });
 
 test("the manual's table has each part", () => {
@@ -56,14 +73,16 @@ test("the manual's table has each part", () => {
 });
 
 test("a word chooses a part, or else the checks that contain it", () => {
-  expect(names("browser")).toEqual(["browser tests"]);
+  expect(names("browser")).toEqual(["browser tests of the main paths", "all other browser tests"]);
+  expect(names("browser tests")).toEqual(names("browser"));
+  expect(names("Rust tests")).toHaveLength(3);
   expect(chosen("site")[0]?.needs.at(-1)?.name).toBe("site");
   expect(() => names("lint", "sweeps")).toThrow("No part or check is called “sweeps”");
 });
 
 test("the lint and the outside crates run only if they are named", () => {
   expect(chosen()).toEqual(SHORT_PARTS);
-  expect(names("units", "format")).toEqual(["unit tests", "Rust format", "TypeScript format"]);
+  expect(names("unit", "format")).toEqual(["unit tests", "Rust format", "TypeScript format"]);
   expect(names("lint")).toEqual(["Rust lint", "TypeScript lint", "Python lint and types"]);
   expect(namesOf(chosen("scripts", "manifests"))).toEqual(["outside-crates", "scripts"]);
 });

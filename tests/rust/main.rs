@@ -48,4 +48,3 @@ mod time;
 mod tutorial;
 mod vary;
 mod warnings;
-mod world;

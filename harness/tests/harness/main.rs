@@ -27,7 +27,7 @@ use {compat::ids, happens_before::kit};
 use happens_before_test::Harness;
 use happens_before_test::happens_before::protocols::raft::Raft;
 
-/// `npm test` runs the released copies of `store` and `auction`, and the other two as doc tests.
+/// `npm run test:ci` runs the released copies of `store` and `auction`, and the other two as doc tests.
 #[test]
 #[ignore = "long"]
 fn protocols_with_and_without_the_kit_survive_chaos() {

@@ -1,11 +1,17 @@
 //! The simulator's own semantics, tested with Raft: triggers that fire between a handler and the
 //! release of its effects, pauses, and held and delayed messages.
 
+extern crate alloc;
+
 mod adversary;
 mod clumsy;
 mod faults;
 mod ledger;
 mod model;
+#[path = "../play.rs"]
+mod play;
+#[path = "../test_seeds.rs"]
+mod test_seeds;
 
 use crate::play::play;
 use happens_before::process::NodeId;
