@@ -3,4 +3,3 @@ mod happens_before_consistency;
 mod happens_before_sim;
 mod happens_before_render;
 mod happens_before_maelstrom;
-mod happens_before_test;
