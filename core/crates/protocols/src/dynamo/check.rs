@@ -17,6 +17,7 @@ use super::{Config, Node};
 use crate::kit::*;
 use alloc::collections::BTreeSet;
 use alloc::format;
+use alloc::rc::Rc;
 use comparisons::Comparisons;
 use disks::{Known, Rounds};
 pub(super) use judgement::examine_loss;
@@ -31,7 +32,7 @@ struct Write {
     /// Whether its loss has already been reported.
     is_lost: bool,
     /// The versions that had been acknowledged when its client started it.
-    before: Vec<Version>,
+    before: Rc<[Version]>,
     /// The servers that have written it or a version that supersedes it, with the record's
     /// position.
     disks: Vec<(NodeId, u64)>,
@@ -47,6 +48,15 @@ impl Write {
     }
 }
 
+/// An operation in progress.
+#[derive(Clone, Debug, Default)]
+struct Begun {
+    /// The value that it writes, if it is a write.
+    value: Option<Text>,
+    /// The writes of its key that had been acknowledged when it began.
+    before: Vec<Write>,
+}
+
 /// The checks' state.
 #[derive(Clone, Debug)]
 pub struct Invariants {
@@ -54,8 +64,7 @@ pub struct Invariants {
     writes: Vec<Write>,
     /// Writes that no server has any more, although their acknowledgement may still be in flight.
     erased: Vec<Write>,
-    /// For each operation in progress, the versions that had been acknowledged when it began.
-    begun: LiteMap<RequestId, Vec<Version>>,
+    begun: LiteMap<RequestId, Begun>,
     /// The request that each dot belongs to, by key, coordinator and counter.
     dots: LiteMap<(Text, NodeId), Chunked<Option<RequestId>>>,
     /// The keys whose replicas have different versions.
@@ -150,8 +159,9 @@ impl Checker<Node> for Invariants {
                 + write.before.iter().map(version).sum::<usize>()
                 + size_of_val(&*write.disks)
         };
-        let begun = |(_, before): (&RequestId, &Vec<Version>)| {
-            size_of::<(RequestId, Vec<Version>)>() + before.iter().map(version).sum::<usize>()
+        let begun = |(_, begun): (&RequestId, &Begun)| {
+            let known = |it: &Write| size_of::<Write>() + version(&it.version);
+            size_of::<(RequestId, Begun)>() + begun.before.iter().map(known).sum::<usize>()
         };
         let dots = |(key, writers): (&(Text, NodeId), &Chunked<Option<RequestId>>)| {
             writers.weight(later.and_then(|later| later.dots.get(key)), |_| 0)

@@ -3,9 +3,9 @@
 
 use super::super::declare::Invariant;
 use super::super::message::Message;
-use super::super::object::{Dot, Object, Version};
+use super::super::object::{Object, Version};
 use super::super::{Client, Config, Node, Quorum};
-use super::{Invariants, Write};
+use super::{Begun, Invariants, Write};
 use crate::kit::*;
 use alloc::format;
 
@@ -25,25 +25,22 @@ impl Invariants {
                     self.check_reply(node, *request, client, kernel, found);
                 }
                 Effect::GiveUp(request) => drop(self.begun.remove(request)),
-                Effect::Send { message, .. } => {
-                    if let Some(Message::Put(id, key, ..) | Message::Get(id, key)) =
-                        message.register()
-                    {
-                        self.note_start(*id, key);
-                    }
-                }
+                Effect::Send { message, .. } => match message.register() {
+                    Some(Message::Put(id, key, value, _)) => self.note_start(*id, key, Some(value)),
+                    Some(Message::Get(id, key)) => self.note_start(*id, key, None),
+                    _ => {}
+                },
                 _ => {}
             }
         }
     }
 
-    fn note_start(&mut self, id: RequestId, key: &Text) {
+    fn note_start(&mut self, id: RequestId, key: &Text, value: Option<&Text>) {
         if self.begun.contains_key(&id) {
             return; // A retry.
         }
         let known = self.writes.iter().filter(|write| write.is_acknowledged && write.key == *key);
-        let before = known.map(|write| write.version.clone()).collect();
-        self.begun.insert(id, before);
+        self.begun.insert(id, Begun { value: value.cloned(), before: known.cloned().collect() });
     }
 
     /// Checks the reply that a client has just received.
@@ -55,7 +52,7 @@ impl Invariants {
         kernel: &Kernel,
         found: &mut Findings,
     ) {
-        let before = self.begun.remove(&id).unwrap_or_default();
+        let before = self.begun.remove(&id).unwrap_or_default().before;
         let config = &client.config;
         match &client.told {
             // A retry can create a second version, so use the dot to find the acknowledged one.
@@ -73,7 +70,7 @@ impl Invariants {
             }
             Some((None, object)) => {
                 self.examined.add(Invariant::Regular.index(), (!before.is_empty()).into());
-                check_read(node, object, &before, config.last_write_wins, found);
+                self.check_read(node, object, &before, config.last_write_wins, found);
             }
             None => {}
         }
@@ -144,26 +141,35 @@ impl Invariants {
             }
         });
     }
-}
 
-/// Checks that a read returns or supersedes every write that was acknowledged before it began.
-fn check_read(
-    node: NodeId,
-    object: &Object,
-    before: &[Version],
-    last_write_wins: bool,
-    found: &mut Findings,
-) {
-    let shows = |write: &Version| {
-        let dot: Dot = write.dot();
-        let is = |v: &Version| (v.dot(), v.request) == (dot, write.request);
-        object.versions().any(|v| is(v) || v.replaces(write, last_write_wins))
-    };
-    if let Some(missed) = before.iter().find(|write| !shows(write)) {
-        let text = &missed.text;
-        let statement = format!("A read missed the value {text}, which was already acknowledged.");
-        found.push(
-            Invariant::Regular.finding(node, statement).value(text).operation(missed.request),
-        );
+    /// Checks that a read returns or supersedes every write that was acknowledged before it began.
+    fn check_read(
+        &self,
+        node: NodeId,
+        object: &Object,
+        before: &[Write],
+        last_write_wins: bool,
+        found: &mut Findings,
+    ) {
+        // With a slow clock, a write can begin after another and still have the earlier timestamp.
+        let began_after = |version: &Version, earlier: &Write| {
+            let mut writes = self.writes.iter().chain(before).filter(|it| it.version.is(version));
+            last_write_wins && writes.any(|it| it.before.iter().any(|old| old.is(&earlier.version)))
+        };
+        let shows = |write: &Write| {
+            object.versions().any(|version| {
+                version.is(&write.version)
+                    || write.may_be_superseded_by(version, last_write_wins)
+                    || began_after(version, write)
+            })
+        };
+        if let Some(Write { version: missed, .. }) = before.iter().find(|write| !shows(write)) {
+            let text = &missed.text;
+            let statement =
+                format!("A read missed the value {text}, which was already acknowledged.");
+            found.push(
+                Invariant::Regular.finding(node, statement).value(text).operation(missed.request),
+            );
+        }
     }
 }

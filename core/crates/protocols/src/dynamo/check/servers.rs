@@ -97,7 +97,12 @@ impl Invariants {
                     clock: DottedVersion::new(dot, Seen::new()),
                     stamp_us: *number,
                     request: *request,
-                    text: "a write".into(),
+                    // Only an acknowledged write's value is ever shown, and its client is still waiting.
+                    text: self
+                        .begun
+                        .get(request)
+                        .and_then(|it| it.value.clone())
+                        .unwrap_or_default(),
                 };
                 self.issue(key, version);
             }
@@ -119,9 +124,10 @@ impl Invariants {
         self.erased.retain(|it| {
             (it.version.request, it.version.dot()) != (version.request, version.dot())
         });
+        let before = self.begun.get(&version.request).into_iter().flat_map(|it| &it.before);
         self.writes.push(Write {
             key: key.clone(),
-            before: self.begun.get(&version.request).cloned().unwrap_or_default(),
+            before: before.map(|write| write.version.clone()).collect(),
             version,
             is_acknowledged: false,
             is_lost: false,

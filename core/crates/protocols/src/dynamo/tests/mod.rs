@@ -7,5 +7,6 @@ mod merkle;
 mod paper;
 mod random;
 mod search;
+mod stale_reads;
 
 use crate::testing::{play, violated};
