@@ -56,6 +56,7 @@ fn a_stored_scenario_without_an_end_keeps_its_length_and_its_digest() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_released_varied_run_keeps_its_scenario() {
     let broadcast = "-w broadcast --node-count 3 --time-limit 4 --nemesis partition,pause";
     for (program, flags, run) in [

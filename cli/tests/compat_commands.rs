@@ -150,6 +150,7 @@ impl Promise {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn released_command_lines_keep_their_exit_codes_and_json() {
     let mut promises = promises(records());
     promises.retain(|((words, _), _)| *words != REDUNDANT);

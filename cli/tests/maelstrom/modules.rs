@@ -188,6 +188,7 @@ fn nodes_that_never_exchange_a_message_do_not_pass() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn javascript_without_an_interpreter_takes_a_stage_in_virtual_time() {
     let place = Place::new();
     let store =
@@ -214,6 +215,7 @@ fn javascript_without_an_interpreter_takes_a_stage_in_virtual_time() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_program_that_stops_after_a_restart_does_not_pass() {
     let place = Place::new();
     place.write(
@@ -251,6 +253,7 @@ fn a_program_that_stops_after_a_restart_does_not_pass() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn frequent_kills_do_not_hide_that_a_program_stops_after_a_restart() {
     let place = Place::new();
     place.write(
@@ -266,6 +269,7 @@ fn frequent_kills_do_not_hide_that_a_program_stops_after_a_restart() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_varied_run_without_final_reads_does_not_pass() {
     let place = Place::new();
     place.write(
@@ -280,6 +284,7 @@ fn a_varied_run_without_final_reads_does_not_pass() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_failure_shows_the_same_steps_as_its_recording() {
     let place = Place::new();
     place.write(
@@ -313,6 +318,7 @@ fn a_failure_shows_the_same_steps_as_its_recording() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn reads_do_not_hide_that_writes_have_stopped() {
     let place = Place::new();
     place.write(

@@ -5,12 +5,14 @@ use super::{program, sandbox, text};
 use serde_json::{Value, json};
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn the_version_is_the_one_in_released_digests() {
     assert_eq!(sandbox().unwrap().version(), "quickjs-wasi-3.7.1-51b2a59a shim-b0c5e16b");
 }
 
 /// The work decides where a program reaches its limit, and so what it prints until then.
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_step_takes_the_work_that_it_took_in_the_release() {
     let source = "console.log('é😀'); disk.append(disk.read()); show({ a: 1 });
         clearTimeout(setTimeout(() => {}, 5)); Promise.reject(1).catch(() => {});";

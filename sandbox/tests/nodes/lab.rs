@@ -52,6 +52,7 @@ fn assert_passes(run: &mut Run) {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn each_property_of_figure_3_can_fail() {
     let first = (0, "{ term: 2, role: 'leader', log: [1, 2], commit: 2 }");
     for (node, state, check, words) in [
@@ -77,6 +78,7 @@ fn mutant(faults: &str, text: &str, replacement: &str) -> Run {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_rule_is_judged_when_it_is_broken() {
     let old_votes = mutant("late-votes", "body.term === term && body.granted", "body.granted");
     assert_fails(old_votes, "Election quorum", "with one vote of 3, its own");
@@ -97,6 +99,7 @@ fn assert_votes_not_judged(mut run: Run, words: &str) {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_first_leader_without_an_election_does_not_pass() {
     let mut appointed = mutant(
         "crash-leader",
@@ -109,6 +112,7 @@ fn a_first_leader_without_an_election_does_not_pass() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_constant_miscount_fails_whatever_the_program_reports() {
     let one_reply = REFERENCE.replace("Math.floor(highestFirst.length / 2)", "1");
     let five_nodes = "protocol raft-lab\nnodes 5\nlatency 2ms..8ms\nend 15s";
@@ -119,6 +123,7 @@ fn a_constant_miscount_fails_whatever_the_program_reports() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_breach_that_a_missing_report_could_explain_does_not_pass() {
     let without_entries = REFERENCE
         .replace("from, log: log.slice(from) }", "log: role === 'leader' ? log.slice(1) : [] }");
@@ -128,6 +133,7 @@ fn a_breach_that_a_missing_report_could_explain_does_not_pass() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_pass_names_what_no_run_has_judged() {
     let caveats = |program: &str| {
         let mut run = run(&STAGES[1].scenario(1), program);
@@ -144,6 +150,7 @@ fn a_pass_names_what_no_run_has_judged() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn pre_votes_do_not_hide_a_first_election_without_a_majority() {
     let correct = REFERENCE.replace("setTimeout(becomeCandidate,", "setTimeout(poll,").replace(
         "node.main();",
@@ -164,6 +171,7 @@ fn pre_votes_do_not_hide_a_first_election_without_a_majority() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_candidacy_that_is_reported_with_the_first_vote_is_not_blamed() {
     let prompt = "saveTermAndVote();\n  report();\n  resetElectionTimer();";
     let on_vote = "(voter, body) => {";
@@ -180,12 +188,14 @@ fn a_candidacy_that_is_reported_with_the_first_vote_is_not_blamed() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_vote_that_had_to_be_refused_is_not_called_missing() {
     let stale = mutant("stale-follower", "canVote && isUpToDate(body)", "canVote");
     assert_fails(stale, "Leader completeness", "one valid vote of 3");
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn half_of_the_votes_do_not_win_even_the_first_election() {
     let program = REFERENCE.replace("count > node", "count >= node");
     for (nodes, words) in [(2, "one vote of 2"), (4, "2 votes of 4"), (8, "4 votes of 8")] {
@@ -196,6 +206,7 @@ fn half_of_the_votes_do_not_win_even_the_first_election() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn votes_are_not_judged_by_reports_that_come_late() {
     let quiet = mutant(
         "crash-leader",
@@ -206,6 +217,7 @@ fn votes_are_not_judged_by_reports_that_come_late() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_wrong_refusal_is_an_invalid_result() {
     let refusing =
         REFERENCE.replace("store.get(key) !== from", "(key > 0 || store.get(key) !== from)");
@@ -217,6 +229,7 @@ fn a_wrong_refusal_is_an_invalid_result() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn only_the_first_stage_needs_a_program_that_works_alone() {
     let program = REFERENCE.replace("  countVote(node.nodeId());", "  votes.add(node.nodeId());");
     assert_fails(run(&STAGES[0].scenario(1), &program), "Liveness", "No election was won");
@@ -237,6 +250,7 @@ fn the_stages_use_every_size_and_every_fault() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_malformed_report_is_explained() {
     for (state, words) in [
         ("'leader'", "not a JSON object"),
@@ -253,6 +267,7 @@ fn a_malformed_report_is_explained() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn ordinary_variants_of_a_report_are_accepted() {
     let mut run = reporting(&[
         (0, "{ term: 1, role: 'Leader', log: [{ Term: 1, a: 2 }] }"),
@@ -265,6 +280,7 @@ fn ordinary_variants_of_a_report_are_accepted() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn reports_are_judged_drawn_and_recorded() {
     let mut run = run(&STAGES[2].scenario(1), REFERENCE);
     assert_passes(&mut run);
@@ -286,6 +302,7 @@ fn reports_are_judged_drawn_and_recorded() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn without_reports_figure_3_is_not_judged() {
     let mut run = run(&STAGES[0].scenario(1), &REFERENCE.replace("console.error", "void "));
     assert_passes(&mut run);
@@ -295,6 +312,7 @@ fn without_reports_figure_3_is_not_judged() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_program_must_do_the_work() {
     let refusing = answering("node.reply(request, { type: 'error', code: 11 })");
     assert_fails(run(THREE_NODES, &refusing), "Liveness", "start an election");
@@ -310,12 +328,14 @@ fn a_program_must_do_the_work() {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_cluster_without_a_majority_is_not_blamed() {
     let verdict = lab::judge(&mut run(&format!("{THREE_NODES}\nat 100ms crash n0 n1"), REFERENCE));
     assert!(matches!(verdict, Verdict::Unknown(_)), "{verdict:?}");
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn shrinking_removes_an_aimed_fault_that_does_not_matter() {
     let faults = "at 1ms tell all crash-all\nat 1ms tell all old-leader";
     let forgetful = REFERENCE.replace("  recover();", "");
