@@ -1,5 +1,5 @@
 // Computes under Node the drawings that the page would show for a scenario.
-import { HORIZON_US, loadEngine } from "../scripts/lib/engine.mjs";
+import { loadEngine } from "../scripts/lib/engine.mjs";
 import type { Beats } from "../web/engine/interface.js";
 import { NEAR } from "../web/player/views/stage/distance.js";
 import { fitPicture, hasFigure, isServiceMap, type Size } from "../web/player/views/stage/fit.js";
@@ -20,7 +20,7 @@ const Engine = await loadEngine();
 /** The drawings of a scenario at each of its captions. */
 export function drawingsOf(name: string, text: string, rooms: readonly Size[]): Drawing[] {
   const engine = new Engine(text);
-  engine.seek(engine.end() ?? HORIZON_US);
+  engine.seek(engine.length());
   const { spoken }: Beats = engine.beats();
   const drawings: Drawing[] = [];
   for (const timeUs of new Set(spoken.map(({ time }) => time))) {

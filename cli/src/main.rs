@@ -1,65 +1,31 @@
-//! The `happens-before` command: plays scenarios and reports whether their checks hold. Each
-//! subcommand has its own module. Verdicts come from the library, never from this crate.
+//! The `happens-before` command: plays scenarios and reports whether their checks hold. Each group of
+//! subcommands in `--help` has a folder, and uses only `shared`. Verdicts come from the library, never
+//! from this crate.
 
 /// Replaces the standard macro in this crate, because that one panics if the write fails.
 macro_rules! eprintln {
     ($($part:tt)*) => {
-        $crate::output::write_error(format_args!($($part)*))
+        $crate::shared::output::write_error(format_args!($($part)*))
     };
 }
 
-mod catalogue;
-mod causal;
-mod check;
-mod compare;
-mod design;
-mod digest;
-mod embed;
-mod exhaust;
-mod explore;
-mod export;
-mod fence;
-mod file;
-mod fmt;
-mod found;
-mod grade;
-mod guests;
+mod course;
+mod docs;
 mod help;
-mod include;
-mod input;
-mod kinds;
-mod maelstrom;
-mod markdown;
-mod mdbook;
-mod models;
-mod moments;
-mod open;
-mod output;
-mod partition;
-mod pin;
-mod play;
-mod progress;
-mod protocol_names;
-mod quorum;
-mod recordings;
-mod reference;
-mod renamed;
-mod render;
-mod run;
-mod seeds;
-mod shrink;
-mod solutions;
-mod sources;
-mod status;
-mod story;
-mod sweep;
-mod tags;
-mod test;
-mod verdicts;
+mod scenarios;
+mod search;
+mod shared;
+mod systems;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use status::Status;
+use course::grade;
+use docs::{embed, export, mdbook, render, test};
+use scenarios::{catalogue, digest, fmt, open, reference, run};
+use search::{compare, explore, models, sweep};
+use shared::output;
+use shared::status::{Status, judged};
 use std::process::ExitCode;
+use systems::{causal, check, design, maelstrom, quorum};
 
 /// Simulate, test and visualise distributed protocols, and check recorded histories.
 #[derive(Parser)]
@@ -71,7 +37,7 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Play a scenario to its end, or for 10 s, and print what happened and which checks hold.
+    /// Play a scenario to its end, and print what happened and which checks hold.
     #[command(alias = "play")]
     Run(run::Arguments),
     /// Show a scenario, a recording or a history in the browser.
@@ -122,32 +88,50 @@ enum Command {
     Reference(reference::Arguments),
 }
 
+/// A subcommand that judges returns its claims, and only [`judged`] turns those into an exit code.
+fn execute(command: &Command) -> Status {
+    match command {
+        Command::Run(arguments) => judged(run::run(arguments)),
+        Command::Open(arguments) => open::run(arguments),
+        Command::Digest(arguments) => digest::run(arguments),
+        Command::Test(arguments) => judged(test::run(arguments)),
+        Command::Sweep(arguments) if arguments.print => sweep::print(arguments),
+        // The other shards judge every seed, so a spare machine fails no build.
+        Command::Sweep(arguments) if arguments.has_no_seed() => {
+            sweep::run(arguments).err().unwrap_or(Status::Done)
+        }
+        Command::Sweep(arguments) => judged(sweep::run(arguments)),
+        Command::Explore(arguments) => judged(explore::run(arguments)),
+        Command::Compare(arguments) => judged(match arguments.two_designs() {
+            Some((file, other)) => {
+                design::compare(file, other, &design::Options::with_json(arguments.json))
+            }
+            None => compare::run(arguments),
+        }),
+        Command::Design(command) => design::run(command),
+        Command::Models(arguments) => match &arguments.print {
+            Some(system) => models::print(arguments, system),
+            None => judged(models::run(arguments)),
+        },
+        Command::Catalogue(arguments) => catalogue::run(arguments),
+        Command::Check(arguments) => judged(check::run(arguments)),
+        Command::Maelstrom(command) => maelstrom::run(command),
+        Command::Causal(arguments) => causal::run(arguments),
+        Command::Quorum(arguments) => judged(quorum::run(arguments)),
+        Command::Export(arguments) => export::run(arguments),
+        Command::Render(arguments) => render::run(arguments),
+        Command::Embed(arguments) => embed::run(arguments),
+        Command::Mdbook(arguments) => mdbook::run(arguments),
+        Command::Grade(arguments) => grade::run(arguments),
+        Command::Fmt(arguments) => fmt::run(arguments),
+        Command::Reference(arguments) => reference::run(arguments),
+    }
+}
+
 fn main() -> ExitCode {
     let matches = help::with_page(Cli::command()).try_get_matches();
     let status = match matches.and_then(|matches| Cli::from_arg_matches(&matches)) {
-        Ok(cli) => match cli.command {
-            Command::Run(arguments) => run::run(&arguments),
-            Command::Open(arguments) => open::run(&arguments),
-            Command::Digest(arguments) => digest::run(&arguments),
-            Command::Test(arguments) => test::run(&arguments),
-            Command::Sweep(arguments) => sweep::run(&arguments),
-            Command::Explore(arguments) => explore::run(&arguments),
-            Command::Compare(arguments) => compare::run(&arguments),
-            Command::Design(command) => design::run(&command),
-            Command::Models(arguments) => models::run(&arguments),
-            Command::Catalogue(arguments) => catalogue::run(&arguments),
-            Command::Check(arguments) => check::run(&arguments),
-            Command::Maelstrom(command) => maelstrom::run(&command),
-            Command::Causal(arguments) => causal::run(&arguments),
-            Command::Quorum(arguments) => quorum::run(&arguments),
-            Command::Export(arguments) => export::run(&arguments),
-            Command::Render(arguments) => render::run(&arguments),
-            Command::Embed(arguments) => embed::run(&arguments),
-            Command::Mdbook(arguments) => mdbook::run(&arguments),
-            Command::Grade(arguments) => grade::run(&arguments),
-            Command::Fmt(arguments) => fmt::run(&arguments),
-            Command::Reference(arguments) => reference::run(&arguments),
-        },
+        Ok(cli) => execute(&cli.command),
         Err(error) if error.use_stderr() => {
             eprintln!("{}", error.to_string().trim_end());
             Status::Unreadable
@@ -155,8 +139,8 @@ fn main() -> ExitCode {
         // clap returns `--help` and `--version` as errors too, but they are not failures.
         Err(page) => {
             output::out!("{page}");
-            Status::Holds
+            Status::Done
         }
     };
-    status.max(output::finish()).into()
+    if output::finish() { status } else { Status::Unreadable }.into()
 }

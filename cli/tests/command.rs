@@ -1,6 +1,6 @@
 //! The command as scripts see it: what it prints, and its exit codes.
 
-use crate::common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call, folder};
+use crate::common::{GOOD, HOLDS, UNKNOWN, UNREADABLE, VIOLATED, call, folder};
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -384,8 +384,10 @@ fn exploring_names_the_checks_that_no_run_judged() {
         let words = [&["explore", "-", "--seeds", "0..3"], flags].concat();
         for (client, notes) in [("", &[note][..]), ("client c1 every 100ms put x", &[])] {
             let said = call(&words, &format!("protocol raft\nset reads lease\n{client}\nend 2s\n"));
-            assert_eq!(said.code, HOLDS, "{}", said.err);
-            assert_eq!(Vec::from_iter(said.err.lines().filter(|it| it.contains("judged"))), notes);
+            let is_unanswered = !flags.is_empty() && client.is_empty();
+            assert_eq!(said.code, if is_unanswered { UNKNOWN } else { HOLDS }, "{}", said.err);
+            let never_judged = said.err.lines().filter(|it| it.contains("judged in any run"));
+            assert_eq!(Vec::from_iter(never_judged), notes);
         }
     }
 }

@@ -61,6 +61,7 @@ const SLOW_FILES: &[&str] = &[
 ];
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn every_quick_case_gives_its_expected_result() {
     run_cases(false);
 }
@@ -82,6 +83,7 @@ fn run_cases(slow: bool) {
 }
 
 #[test]
+#[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn every_scenario_passes() {
     let count = folder().join("scenarios").read_dir().expect("the folder").count();
     let all_pass = format!("^{count} of {count} scenarios pass$");

@@ -1,10 +1,9 @@
 //! Encodings, line endings, includes, limits and flags that cannot apply.
 
-use crate::common::{GOOD, HOLDS, Said, UNREADABLE, VIOLATED, call, folder};
+use crate::common::{GOOD, HOLDS, Said, UNKNOWN, UNREADABLE, VIOLATED, call, folder};
 use std::fs;
 use std::path::Path;
 
-const UNKNOWN: i32 = 2;
 /// Reaches the limit on events long before its end.
 const ENDLESS: &str = "protocol raft\nnodes 9\nset heartbeat 1ms\nlatency 1ms\nend 3600s\n";
 

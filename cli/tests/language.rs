@@ -1,11 +1,9 @@
 //! Scenarios written the way a newcomer would guess, and the limits at which a run stops.
 
-use crate::common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call};
+use crate::common::{GOOD, HOLDS, UNKNOWN, UNREADABLE, VIOLATED, call};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::scenario::{Mode, other_names};
-
-const UNKNOWN: i32 = 2;
 
 /// Requires an exit code, and some words on standard output or standard error.
 #[track_caller]

@@ -1,5 +1,6 @@
 //! Tests of the command, with a module for each subject. They are one binary, so it is linked once.
 
+mod claims;
 mod command;
 mod common;
 mod compat;
@@ -11,6 +12,7 @@ mod faults;
 mod files;
 mod histories;
 mod language;
+mod layers;
 mod maelstrom;
 mod open;
 mod protocol_names;

@@ -5,7 +5,7 @@ use crate::guard::caught;
 use crate::play::{Detector, Finding, Played, panicked};
 use happens_before::language::{Diagnostic, shorten};
 use happens_before::protocols::Registered;
-use happens_before::run::{PLAY_US, Run, seconds, words, words_of};
+use happens_before::run::{Run, seconds, words, words_of};
 use happens_before::world::jobs::Pictures;
 use happens_before::world::{EventId, Protocol, TraceEvent};
 
@@ -89,7 +89,7 @@ fn compare(
     until_us: u64,
 ) -> Result<Option<Difference>, Vec<Diagnostic>> {
     let mut runs = [Run::among(text, known)?, Run::among(text, known)?];
-    let until_us = until_us.min(runs[0].end_us().unwrap_or(PLAY_US));
+    let until_us = until_us.min(runs[0].length_us());
     let step = |run: &mut Run| run.next_time().is_some_and(|us| us <= until_us) && run.step();
     let digest = |run: &Run| run.world().kernel.digest_value();
     // The first event of the last step.

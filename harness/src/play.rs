@@ -11,7 +11,7 @@ use happens_before::declare::CheckKind;
 use happens_before::explore::vary::{MessageType, Scope, Variation};
 use happens_before::explore::{Counter, Tally};
 use happens_before::language::Diagnostic;
-use happens_before::run::{Outcome, PLAY_US, Run, seconds, words_of};
+use happens_before::run::{Outcome, Run, seconds, words_of};
 use happens_before::world::jobs::{Checkpoints, Checks};
 use happens_before::world::{
     EventId, Flight, Limit, Processes, Protocol, TraceEvent, TraceEventKind, World,
@@ -175,7 +175,7 @@ impl<P: Protocol> Harness<P> {
     pub(crate) fn play_until_answered(&self, text: &str) -> Result<Played, Vec<Diagnostic>> {
         let play = |run: &mut Run| {
             let mut observers = Observers::new(&self.properties, run);
-            let (calm_us, end_us) = (observers.watch.disturbed_us, run.end_us().unwrap_or(PLAY_US));
+            let (calm_us, end_us) = (observers.watch.disturbed_us, run.length_us());
             let times = (calm_us..end_us).step_by(ANSWERS_INTERVAL_US as usize).chain([end_us]);
             for until_us in times {
                 let found = first_failure(run, &mut observers, until_us, &mut |_| {});
@@ -337,7 +337,7 @@ fn first_failure(
     until_us: u64,
     react: React,
 ) -> Option<Finding> {
-    let until_us = until_us.min(run.end_us().unwrap_or(PLAY_US));
+    let until_us = until_us.min(run.length_us());
     let mut violations = 0;
     loop {
         observers.catch_up(run);

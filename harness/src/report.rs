@@ -13,7 +13,7 @@ use happens_before::declare::Declaration;
 use happens_before::language::{Action, Kind, Scenario, Selector};
 use happens_before::protocols::{Registered, find};
 use happens_before::recorded::{ExternalViolation, record};
-use happens_before::run::{PLAY_US, Run};
+use happens_before::run::Run;
 use happens_before::world::{Processes, Protocol};
 use std::path::{Path, PathBuf};
 
@@ -79,7 +79,8 @@ impl<P: Protocol> Harness<P> {
         };
         // The run knows only the protocol's own checks, so add any other failure to the recording.
         let is_known = matches!(detector, Detector::Check | Detector::Assumption);
-        let until_us = if time_us == 0 && detector == Detector::Run { PLAY_US } else { time_us };
+        let until_us =
+            if time_us == 0 && detector == Detector::Run { run.length_us() } else { time_us };
         if matches!(detector, Detector::Test | Detector::Deadline | Detector::Line) {
             run.seek(time_us);
             let title = format!("“{check}” is violated.");

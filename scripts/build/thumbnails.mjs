@@ -2,7 +2,7 @@
 // plays it. One file serves both themes, because it follows the page that shows it.
 import { readFileSync } from "node:fs";
 import { loadBuilds } from "../lib/builds.mjs";
-import { CATALOGUE, HORIZON_US } from "../lib/engine.mjs";
+import { CATALOGUE } from "../lib/engine.mjs";
 
 const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
 /** The page's own themes; a still has only the one of the page around it. */
@@ -24,7 +24,7 @@ const HEIGHT_PER_WIDTH = 3 / 4;
  * because a figure fills up as its run goes on.
  * @param {import("../../web/generated/happens_before.js").Engine} engine */
 export function figureInstant(engine) {
-  engine.seek(engine.end() ?? HORIZON_US);
+  engine.seek(engine.length());
   /** @type {{ time: number } | undefined} */
   const moment = engine.violation() ?? engine.beats().spoken.at(-1);
   return moment?.time ?? engine.time();

@@ -2,8 +2,6 @@
 import { readFileSync } from "node:fs";
 import { generated, loadBuilds } from "./builds.mjs";
 
-/** How far a text without an end is played: virtual µs. */
-export const HORIZON_US = 10_000_000;
 /** `advance` stopped at a violation, or has spent its budget of events for one call. */
 const GO_ON = [1, 3];
 
@@ -33,13 +31,13 @@ export async function loadEngine() {
 }
 
 /**
- * The digest of a scenario played to its end, or to 10 s; violations do not stop it.
+ * The digest of a scenario played to its end; violations do not stop it.
  * @param {string} text
  */
 export async function digest(text) {
   const Engine = await loadEngine();
   const engine = new Engine(text);
-  const until = engine.end() ?? HORIZON_US;
+  const until = engine.length();
   while (GO_ON.includes(engine.advance(until)));
   return engine.digest();
 }

@@ -50,6 +50,24 @@ test("a fault opens its run, and the answer leads back to the design @main", asy
   await expect.poll(() => scenario(page)).toBe(DESIGN);
 });
 
+test("without an end, a goal has its verdict so far, and Why covers a late crash", async ({
+  page,
+}) => {
+  const endless = DESIGN.replace("end 5s\nexpect p99 < 60ms", "expect availability >= 99%");
+  await ask(page, endless, "Find the bottleneck");
+  await expect(headline(page)).toContainText("keeps up");
+  await page.keyboard.press("Escape");
+  await page.getByRole("tab", { name: "Design" }).click();
+  const goal = page.locator(".design-row", { hasText: "availability" }).getByRole("img");
+  await player(page).evaluate((element: Player) => (element.time = 12_000_000));
+  await expect(goal).toHaveAccessibleName("holds so far");
+  await page.getByRole("button", { name: /^Crash app/ }).click();
+  await player(page).evaluate((element: Player) => (element.time = 16_000_000));
+  await expect(goal).toHaveAccessibleName("not met so far");
+  await chooseFromMore(page, "Find the bottleneck");
+  await expect(headline(page)).toContainText("crash");
+});
+
 test("a phone without workers finds the capacity and shows the measurements", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await page.addInitScript(() => Reflect.deleteProperty(window, "Worker"));

@@ -1,7 +1,7 @@
 // The measurable parts of the visual design: colour contrast, minimum text and target sizes, no
 // horizontal scrolling, and no unwanted motion.
 import type { Page } from "@playwright/test";
-import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
+import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { chooseFromMore, idle, openPage, PHONE, variants, WIDE, type Player } from "./player.js";
 import { sample } from "../sample.js";
 import { expect, test } from "./test.js";
@@ -285,7 +285,7 @@ async function statements(): Promise<string[]> {
   return sample(CATALOGUE, 24).flatMap(({ text }) => {
     const engine = new Engine(text);
     // 3 means that the engine has used up its event budget for one call.
-    while (engine.advance(engine.end() ?? HORIZON_US) === 3);
+    while (engine.advance(engine.length()) === 3);
     const violation: { statement: string } | undefined = engine.violation();
     engine.free();
     return violation?.statement ?? [];

@@ -6,8 +6,6 @@ import { sample } from "../sample.js";
 import { expect, test } from "./test.js";
 
 const Engine = await loadEngine();
-/** How far a scenario without an end is played, in virtual µs. */
-const HORIZON_US = 10_000_000;
 /** The number of scenarios played in one page. */
 const IN_ONE_PAGE = 12;
 const PLAYED = sample(CATALOGUE, 6);
@@ -43,7 +41,7 @@ for (let from = 0; from < PLAYED.length; from += IN_ONE_PAGE) {
     await openPage(page);
     const player = page.locator("happens-before");
     for (const { name, text } of some) {
-      const end = new Engine(text).end() ?? HORIZON_US;
+      const end = new Engine(text).length();
       await player.evaluate(
         (element: Player, run) => {
           element.scenario = run.text;

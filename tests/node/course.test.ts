@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
-import { HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
+import { loadEngine } from "../../scripts/lib/engine.mjs";
 import type { Assessment } from "../../web/engine/interface.js";
 import { exerciseSource, withSolution } from "../../web/player/scenario/tasks.js";
 import { lessonsOf } from "../../web/site/course/library.js";
@@ -180,7 +180,7 @@ test.each(lessons)("the page's solutions reach their goals: $name", ({ steps }) 
   for (const { text, tasks } of steps)
     for (const { goal, solution } of tasks) {
       const engine = new Engine(withSolution(text, solution));
-      engine.seek(engine.end() ?? HORIZON_US);
+      engine.seek(engine.length());
       const goals: Assessment[] = engine.assess(exerciseSource({ text, tasks }));
       engine.free();
       expect(goals.find((known) => known.goal === goal)?.reached, goal).toBeDefined();

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
+import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { COMMAND } from "./command.js";
 
 const folder = mkdtempSync(join(tmpdir(), "recording-"));
@@ -19,7 +19,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 async function saved(text: string, timeUs?: number): Promise<string> {
   const Engine = await loadEngine();
   const engine = new Engine(text);
-  engine.seek(timeUs ?? engine.end() ?? HORIZON_US);
+  engine.seek(timeUs ?? engine.length());
   const [time, digest] = [engine.time(), engine.digest()];
   const file = engine.exported("recording");
   // Saving must not move the displayed run.

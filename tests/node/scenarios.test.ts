@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { loadBuild } from "../../scripts/lib/builds.mjs";
-import { CATALOGUE, HORIZON_US, loadEngine, PINNED_DIGESTS } from "../../scripts/lib/engine.mjs";
+import { CATALOGUE, loadEngine, PINNED_DIGESTS } from "../../scripts/lib/engine.mjs";
 import { PROTOCOLS } from "../../scripts/lib/protocols.mjs";
 import type { CheckView } from "../../web/engine/interface.js";
 import { protocolIn } from "../../web/shared/scenario-source.js";
@@ -23,7 +23,7 @@ const IN_TESTS = readdirSync(PROTOCOLS, { recursive: true, encoding: "utf8" })
 const checksOf = (engine: Run): CheckView[] => engine.checks();
 
 function playToEnd(engine: Run): void {
-  const until = engine.end() ?? HORIZON_US;
+  const until = engine.length();
   do engine.seek(until);
   while (engine.time() < until);
 }

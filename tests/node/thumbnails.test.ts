@@ -1,6 +1,6 @@
 // The gallery's thumbnails: one for each scenario, at an automatically chosen time.
 import { expect, test } from "vitest";
-import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
+import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { figureInstant, thumbnails } from "../../scripts/build/thumbnails.mjs";
 import { sample } from "../sample.js";
 
@@ -19,7 +19,7 @@ test("a run with a violation is shown at the violation", async () => {
 test("any other run is shown at its middle caption", () => {
   const engine = new Engine(textOf("leader-dies"));
   const instant = engine.seek_telling();
-  engine.seek(engine.end() ?? HORIZON_US);
+  engine.seek(engine.length());
   const spoken: { time: number }[] = engine.beats().spoken;
   const before = spoken.filter(({ time }) => time < instant).length;
   const after = spoken.filter(({ time }) => time > instant).length;

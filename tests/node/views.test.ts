@@ -1,7 +1,7 @@
 // Everything that the page reads from a run can be converted to JavaScript, for every scenario. The
 // conversion would throw on an integer that JavaScript cannot represent exactly.
 import { expect, test } from "vitest";
-import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
+import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { sample } from "../sample.js";
 
 const Engine = await loadEngine();
@@ -26,7 +26,7 @@ const VIEWS = [
 
 test.each(sample(CATALOGUE))("$name", ({ text }) => {
   const engine = new Engine(text);
-  engine.seek(engine.end() ?? HORIZON_US);
+  engine.seek(engine.length());
   for (const view of VIEWS) expect(engine[view](), view).toBeTypeOf("object");
   const [name] = engine.describe().nodes;
   expect(engine.inspect(name)).toMatchObject({ name });

@@ -3,7 +3,7 @@
 use happens_before::catalogue::{CATALOGUE, Entry};
 use happens_before::diagram::Diagram;
 use happens_before::picture::{NodePlace, Picture, Size};
-use happens_before::run::{PLAY_US, Run};
+use happens_before::run::Run;
 
 const WIDE: Size = Size { width: 1_280.0, height: 620.0 };
 /// A node that moves further than this, in px, has jumped.
@@ -23,7 +23,7 @@ fn markup<'a>(picture: &'a Picture, key: &str) -> &'a str {
 /// How often a node jumps, except when the partition changes.
 fn jumps(entry: &Entry) -> usize {
     let mut run = Run::new(entry.text).unwrap();
-    let end_us = run.end_us().unwrap_or(PLAY_US);
+    let end_us = run.length_us();
     run.seek(end_us);
     let mut times_us: Vec<u64> = (0..=INTERVALS).map(|step| end_us * step / INTERVALS).collect();
     times_us.extend(run.beats().0.iter().map(|it| it.time));

@@ -4,7 +4,7 @@
 use happens_before::catalogue::{CATALOGUE, FILES};
 use happens_before::export::{Still, still, still_in};
 use happens_before::picture::Size;
-use happens_before::run::{PLAY_US, Run};
+use happens_before::run::Run;
 use std::collections::BTreeSet;
 
 /// The instants of a run that are drawn, in eighths of its length.
@@ -34,7 +34,7 @@ fn bare(text: &str) -> String {
 
 /// The lines of text that are drawn below the caption, at some instants.
 fn drawn_lines(run: &mut Run) -> BTreeSet<String> {
-    let end_us = run.end_us().unwrap_or(PLAY_US);
+    let end_us = run.length_us();
     let mut lines = BTreeSet::new();
     for eighth in EIGHTHS {
         run.seek(end_us * eighth / 8);

@@ -7,7 +7,7 @@ use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::random_text;
 use happens_before::picture::{Picture, Shape, Stage};
 use happens_before::recorded::{ReadError, Recorded, Value, record};
-use happens_before::run::{PLAY_US, Run};
+use happens_before::run::Run;
 use happens_before::view::StageView;
 
 /// JSON as `serde_json` reads it.
@@ -38,7 +38,7 @@ pub fn read(file: &str) -> Result<Recorded, ReadError> {
 
 pub fn written(text: &str) -> (Run, String) {
     let mut run = Run::new(text).expect("a text");
-    let until_us = run.end_us().unwrap_or(PLAY_US);
+    let until_us = run.length_us();
     let mut file = String::new();
     record(&mut run, until_us, None, &mut |line| {
         file += &serde_json::to_string(line).expect("can be written");

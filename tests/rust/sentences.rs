@@ -11,7 +11,7 @@ use happens_before::explore::{Shrink, random_text_of};
 use happens_before::export::describe;
 use happens_before::protocols::{DECLARATIONS, FOLDERS};
 use happens_before::rng::Rng;
-use happens_before::run::{PLAY_US, Run};
+use happens_before::run::Run;
 use happens_before::world::TraceEventKind;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -58,7 +58,7 @@ fn told(run: &Run) -> Vec<String> {
 /// The sentences about a run that name a node which it does not have.
 fn with_unknown_nodes(text: &str) -> Vec<String> {
     let mut run = run_of(text);
-    let end_us = run.end_us().unwrap_or(PLAY_US);
+    let end_us = run.length_us();
     run.seek(end_us / 2);
     let mut all = told(&run);
     run.finish();
@@ -151,7 +151,7 @@ fn calm(text: &str) -> (String, Run, u64) {
         [] => false,
     };
     let lines: String = text.lines().filter(is_kept).map(|it| format!("{it}\n")).collect();
-    let end_us = run.end_us().unwrap_or(PLAY_US);
+    let end_us = run.length_us();
     (lines, run, end_us)
 }
 

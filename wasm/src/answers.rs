@@ -2,8 +2,8 @@
 //! observations pass between them as JSON, which the page does not read.
 
 use crate::design::{HAS_DESIGNS, if_built};
-use crate::diagnostics;
 use crate::load::Drawing;
+use crate::{diagnostics, micros};
 use happens_before::design::DataError;
 use happens_before::design::answers::{self, Source};
 use happens_before::picture::history;
@@ -18,6 +18,7 @@ pub struct Inquiry(answers::Inquiry);
 #[wasm_bindgen]
 impl Inquiry {
     /// Asks `why`, `remedies`, `failures` or `capacity` of one design, or `compare` of two with their names.
+    /// A design without an `end` is played at least until `shown`, in virtual µs.
     ///
     /// # Errors
     /// What is wrong with a design, as a list of diagnostics.
@@ -26,12 +27,13 @@ impl Inquiry {
         question: &str,
         designs: Vec<String>,
         names: Vec<String>,
+        shown: f64,
     ) -> Result<Inquiry, JsValue> {
         if !HAS_DESIGNS {
             return Err(NO_DESIGNS.into());
         }
         let sources: Result<Vec<Source>, _> =
-            designs.iter().map(|text| Source::new(text)).collect();
+            designs.iter().map(|text| Source::covering(text, micros(shown))).collect();
         let sources = sources.map_err(|errors| diagnostics(&errors))?;
         Ok(Inquiry(match (question, &sources[..], &names[..]) {
             ("why", [source], _) => answers::Inquiry::why(source, None),

@@ -2,12 +2,14 @@
 //! page can do other work in between. The logic is in the library.
 
 use super::{diagnostics, micros};
+use crate::claims::ClaimsView;
 use crate::objects::object;
 use crate::protocols::{KNOWN, VOCABULARIES};
 #[cfg(not(feature = "nodes"))]
 use happens_before::explore::Shrink;
-use happens_before::explore::violates_any;
+use happens_before::explore::claims_with_seed;
 use happens_before::language::{Scenario, parse, set_seed};
+use happens_before::run::{Claims, Conclusion};
 #[cfg(feature = "nodes")]
 use happens_before_maelstrom::Shrinker as Shrink;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -18,6 +20,9 @@ pub struct Explorer {
     text: String,
     scenario: Scenario,
     shrink: Option<Shrink>,
+    /// Of the seeds that have been played without a violation.
+    claims: Claims,
+    unknown_seeds: u32,
 }
 
 #[wasm_bindgen]
@@ -29,19 +34,42 @@ impl Explorer {
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str) -> Result<Explorer, JsValue> {
         let scenario = parse(text, VOCABULARIES).map_err(|wrong| diagnostics(&wrong))?;
-        Ok(Explorer { text: text.to_string(), scenario, shrink: None })
+        Ok(Explorer {
+            text: text.to_string(),
+            scenario,
+            shrink: None,
+            claims: Claims::default(),
+            unknown_seeds: 0,
+        })
     }
 
     /// Plays `count` seeds starting at `from`. Returns the first that violates a check, or NaN.
     #[must_use]
-    pub fn search(&self, from: f64, count: u32) -> f64 {
+    pub fn search(&mut self, from: f64, count: u32) -> f64 {
         let from = micros(from);
-        let mut seeds = from..from.saturating_add(u64::from(count));
         let protocol = KNOWN.iter().find(|it| it.declaration.name == self.scenario.protocol());
-        let violates = |seed: &u64| {
-            protocol.is_some_and(|it| violates_any(&self.scenario, &it.registered, *seed))
-        };
-        seeds.find(violates).map_or(f64::NAN, |seed| seed as f64)
+        let Some(protocol) = protocol else { return f64::NAN };
+        for seed in from..from.saturating_add(u64::from(count)) {
+            let claims = claims_with_seed(&self.scenario, &protocol.registered, seed);
+            match claims.conclusion() {
+                Conclusion::Violated => return seed as f64,
+                conclusion => self.unknown_seeds += u32::from(conclusion != Conclusion::Holds),
+            }
+            self.claims.merge(claims);
+        }
+        f64::NAN
+    }
+
+    /// What the seeds without a violation have judged.
+    #[must_use]
+    pub fn claims(&self) -> JsValue {
+        object(&ClaimsView::of(&self.claims))
+    }
+
+    /// How many of those seeds reached a limit or left a check undecided.
+    #[must_use]
+    pub fn unknown_seeds(&self) -> u32 {
+        self.unknown_seeds
     }
 
     /// Begins to shrink the run of a seed; false if it violates nothing.

@@ -2,7 +2,7 @@
 
 use happens_before::declare::{AdminCommand, Declaration};
 use happens_before::language::check_words;
-use happens_before::run::{Beat, Outcome, Run, Verdict, former_check_name};
+use happens_before::run::{Beat, Claim, Outcome, Run, Verdict, former_check_name};
 #[cfg(feature = "nodes")]
 use happens_before_maelstrom::Blame;
 use serde::Serialize;
@@ -88,6 +88,9 @@ pub struct CheckView {
     expected: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     line: Option<u32>,
+    /// Whether the verdict may still change, because the run has no end.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    is_so_far: Option<bool>,
 }
 
 impl CheckView {
@@ -107,7 +110,20 @@ impl CheckView {
             detail: verdict.detail,
             expected: verdict.expected,
             line: (verdict.line > 0).then_some(verdict.line),
+            is_so_far: None,
         }
+    }
+
+    /// Converts a verdict that may still change.
+    pub fn so_far(verdict: Verdict) -> CheckView {
+        CheckView { is_so_far: Some(true), ..CheckView::of(verdict) }
+    }
+
+    /// Converts the verdict on a line that a run has ended without deciding.
+    pub fn undecided(verdict: Verdict) -> CheckView {
+        let claim = Claim::of_verdict(&verdict, true);
+        let word = claim.status.word();
+        CheckView { state: word, status: word, detail: claim.reason, ..CheckView::of(verdict) }
     }
 }
 

@@ -153,6 +153,12 @@ impl Recording {
         Some(self.recorded.end_us() as f64)
     }
 
+    /// The same.
+    #[must_use]
+    pub fn length(&self) -> f64 {
+        self.recorded.end_us() as f64
+    }
+
     /// Whether the cursor is at the end.
     #[must_use]
     pub fn ended(&self) -> bool {

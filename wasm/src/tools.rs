@@ -14,7 +14,7 @@ use happens_before::picture::sequence::Query;
 use happens_before::picture::spacetime::{self, Window};
 use happens_before::picture::{Shape, Size, Theme};
 use happens_before::recorded::record;
-use happens_before::run::{Edit, PLAY_US, Run, compare, words_of};
+use happens_before::run::{Edit, Run, compare, words_of};
 use happens_before::stamps::StampKind;
 use happens_before::view::{MovedNode, StageView};
 use js_sys::{Float64Array, Uint32Array};
@@ -66,7 +66,7 @@ impl ChaosKindView {
 fn recording(shown: &mut Run) -> String {
     let until_us = shown.time_us();
     // Final expectations are judged only if the cursor is where the command would stop.
-    let is_at_end = until_us == shown.end_us().unwrap_or(PLAY_US);
+    let is_at_end = until_us == shown.length_us();
     let mut fresh;
     // A fresh copy of a long run would have to be played twice.
     let run = if shown.first_event() > 0 {

@@ -10,7 +10,8 @@ export type {
   Table as ReportTable,
 } from "../generated/full_engine.js";
 
-export type Question = "why" | "failures" | "capacity" | "compare";
+export const QUESTIONS = ["why", "failures", "capacity", "compare"] as const;
+export type Question = (typeof QUESTIONS)[number];
 
 export type RunScenario = readonly [name: string, scenario: string, watchFromUs: number];
 
@@ -34,5 +35,7 @@ export type InquiryClass = new (
   question: Question | "remedies",
   designs: string[],
   names: string[],
+  /** The instant on screen, which a design without an end is played up to at least. */
+  shownUs: number,
 ) => Inquiry;
 export type TrialClass = new (job: string) => Trial;

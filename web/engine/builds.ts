@@ -88,6 +88,10 @@ export function doWithoutSmallEngine(): void {
   firstProtocols = undefined;
 }
 
+/** A scenario with an `end` line at this time, unless it has one. Its build must have been loaded. */
+export const withEnd = (text: string, endUs: number): string =>
+  exportsOf(buildFor(text)).Engine.with_end(text, endUs);
+
 /** Whether a scenario's nodes run the user's own program. */
 export const runsProgram = (text: string): boolean => buildFor(text) === "nodes_engine";
 

@@ -17,6 +17,7 @@ export type {
   CitedBecause as Because,
   CitedRule as Fired,
   CitedWhyNot as WhyNot,
+  ClaimsView,
   Counts,
   Cut as CutView,
   Description,
@@ -39,6 +40,12 @@ export type {
   StateChange,
   TracedRequest,
 } from "../generated/full_engine.js";
+
+/** A check or a line as the page shows it. */
+export interface ShownCheck extends Published.CheckView {
+  /** Whether its verdict may still change, because the run has no end. */
+  is_so_far?: boolean | undefined;
+}
 
 type HasFields<Generated, Fields extends keyof Generated> = Pick<Generated, Fields>;
 

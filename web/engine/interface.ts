@@ -11,6 +11,7 @@ import type {
   Change,
   ChaosKind,
   CheckView,
+  ClaimsView,
   Choice,
   Completions,
   Counts,
@@ -33,6 +34,7 @@ import type {
   Picture,
   Relation,
   Shortfall,
+  ShownCheck,
   ShrinkProgress,
   StateChange,
   Switched,
@@ -55,6 +57,8 @@ export interface Watching {
   head(): number;
   /** The end time that the scenario sets, if any. */
   end(): number | undefined;
+  /** How long the run is, whether or not the scenario sets an end. */
+  length(): number;
   ended(): boolean;
   /** The number of events up to the cursor. */
   events(): number;
@@ -76,6 +80,8 @@ export interface Watching {
   describe(): Description;
   lines(): LineView[];
   checks(): CheckView[];
+  /** What to show for the lines that are not due: their verdict so far, or that the run ended first. */
+  open_lines?(): ShownCheck[];
   /** The checks that the scenario's settings switch off. A recording does not know them. */
   switched_off?(): CheckView[];
   beats(): Beats;
@@ -220,6 +226,10 @@ export interface Engine extends Watching, Partial<Designing> {
   waterfalls(request: string, widthPx: number): Drawing[];
   partition_report(): PartitionReport | undefined;
   network_menu(): Choice[];
+  /** The length of the run that answers a question, while the user looks at this time. */
+  length_covering(shown: number): number;
+  /** What a comparison of protocols judges in this run of the `original`, once it has ended. */
+  claims_in_comparison(original: string): ClaimsView;
   /** The scenario with its `chaos` line replaced by `line`, or removed if `line` is omitted. */
   with_chaos(line?: string): string;
   /** The scenario with its `chaos` line expanded into the faults that it generates. */
@@ -278,6 +288,8 @@ export interface EngineClass {
   random_seed(most: number): number;
   /** Converts a scenario to another protocol. Throws `Diagnostic[]` if it cannot run there. */
   switched(text: string, protocol: string): Switched;
+  /** A scenario with an `end` line at this time, unless it has one. */
+  with_end(text: string, end: number): string;
   /** Replaces the program that a scenario's nodes run. */
   with_program(text: string, source: string): string;
   /**
@@ -296,6 +308,10 @@ export interface EngineClass {
 export interface Explorer {
   /** Tries `count` seeds starting at `from`. Returns the first that violates a check, or NaN. */
   search(from: number, count: number): number;
+  /** What the seeds without a violation have judged. */
+  claims(): ClaimsView;
+  /** How many of them reached a limit or left a check undecided. */
+  unknown_seeds(): number;
   /** Starts shrinking a seed's run. Returns false if the run violates no check. */
   begin(seed: number): boolean;
   /** Tries up to `most` smaller scenarios. */

@@ -46,6 +46,8 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   traces: () => [],
   waterfalls: () => [],
   partition_report: refuse,
+  length_covering: refuse,
+  claims_in_comparison: refuse,
   with_chaos: refuse,
   with_chaos_frozen: () => undefined,
   chaos_kinds: () => [],

@@ -8,8 +8,6 @@ import type { EngineClass } from "./interface.js";
 const STEPS = 8;
 /** The number of hex digits kept of each digest. */
 const DIGITS = 4;
-/** How far a scenario without an end is played, in virtual µs. The golden file uses the same. */
-export const HORIZON_US = 10_000_000;
 
 /** The digests of a fresh run at these times, in order. */
 function digestsAt(engineClass: EngineClass, text: string, instants: readonly number[]): string[] {
@@ -29,10 +27,10 @@ export function digestAt(engineClass: EngineClass, text: string, timeUs: number)
   return digestsAt(engineClass, text, [timeUs])[0] ?? "";
 }
 
-/** The digest of a fresh run at the scenario's end, or at 10 s if it has none. */
+/** The digest of a fresh run at its end. */
 export function digestAtEnd(engineClass: EngineClass, text: string): string {
   const engine = new engineClass(text);
-  const end = engine.end() ?? HORIZON_US;
+  const end = engine.length();
   engine.free();
   return digestAt(engineClass, text, end);
 }

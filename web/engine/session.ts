@@ -194,6 +194,11 @@ export class Session {
     return this.read((engine) => engine.time()) ?? this.clock.now;
   }
 
+  /** How long a question plays the scenario. Without an `end`, that covers the instant on screen. */
+  lengthToAnswer(): number {
+    return this.read((engine) => engine.length_covering(this.clock.now)) ?? 0;
+  }
+
   /** The limit at which the run has stopped, if the cursor is there. */
   get limit(): string | undefined {
     return this.read((engine) => engine.limit());

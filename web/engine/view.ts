@@ -5,6 +5,7 @@ import type {
   ActionView,
   Beats,
   CheckView,
+  ShownCheck,
   Description,
   GoalView,
   LineView,
@@ -18,6 +19,10 @@ export interface View {
   readonly description: Description;
   readonly lines: readonly LineView[];
   readonly checks: readonly CheckView[];
+  /** The same for display: a line that is not due has its verdict so far, or is unknown at the end. */
+  readonly shownChecks: readonly ShownCheck[];
+  /** Only those lines, and a design's `goal` lines. */
+  readonly openLines: readonly ShownCheck[];
   readonly switchedOff: readonly CheckView[];
   readonly beats: Beats;
   readonly actions: readonly ActionView[];
@@ -36,11 +41,14 @@ export function readView(session: Session, before: View | undefined): View | und
   return session.read((engine) => {
     const violation = engine.violation();
     const text = engine.text();
+    const [checks, open] = [engine.checks(), engine.open_lines?.() ?? []];
     return {
       text,
       description: before?.text === text ? before.description : engine.describe(),
       lines: engine.lines(),
-      checks: engine.checks(),
+      checks,
+      shownChecks: checks.map((check) => open.find(({ line }) => line === check.line) ?? check),
+      openLines: open,
       switchedOff: engine.switched_off?.() ?? [],
       beats: session.narrator.told(engine.beats()),
       showsViolation: session.narrator.showsViolation,

@@ -14,9 +14,6 @@ import type {
   Violation,
 } from "../engine/published.js";
 
-/** How far a text without an `end` is played when nobody says how far, virtual µs. */
-const HORIZON_US = 10_000_000;
-
 /** Why `advance` returned: it reached the time, the last event violated a check, the scenario
  * ended, or the run reached a limit, which `limit` then names. */
 export type Stop = "reached" | "violated" | "ended" | "full";
@@ -209,9 +206,9 @@ export class Run {
     return asked(() => this.#engine.measurements(true));
   }
 
-  /** Runs up to a time, by default the scenario's end or else 10 s. It stops at a violation, and
-   * continues when called again. */
-  advance(until: number = this.end ?? HORIZON_US): Stop {
+  /** Runs up to a time, by default the scenario's end. Without an `end` line that is 10 s, or 5 s
+   * after a later line. It stops at a violation, and continues when called again. */
+  advance(until: number = asked(() => this.#engine.length())): Stop {
     checkTime(until);
     for (;;) {
       const before = asked(() => this.#engine.time() + this.#engine.events());

@@ -31,8 +31,6 @@ import { StagePane, stageMarkup } from "./stage-pane.js";
 import * as words from "./words.js";
 
 const READ_EVERY_MS = 100;
-/** The slider's initial range for a run without an end, in virtual µs. */
-const SPAN_US = 10_000_000;
 
 /** Views that are fetched when a tag asks for them. */
 const PANES: { [V in View]?: () => Promise<{ openPane(host: PaneHost, box: HTMLElement): Pane }> } =
@@ -68,7 +66,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
   #isDetour = false;
   #lastReadMs = 0;
   #lastBarUpdateMs = 0;
-  #spanUs = SPAN_US;
+  #spanUs = 0;
   /** The height of the picture that the player has replaced, which it keeps at that width. */
   #held: Held | undefined;
 
@@ -208,7 +206,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
   // ---- Opening a run -----------------------------------------------------------------------
 
   #opened(session: Session): void {
-    this.#spanUs = session.read((engine) => engine.end()) ?? SPAN_US;
+    this.#spanUs = session.read((engine) => engine.length()) ?? 0;
     if (!this.#tag.hasPoster || !isPictured(this.#views)) this.#show();
     this.#jumped();
     this.#openPanes();

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 pub const HOLDS: i32 = 0;
+pub const UNKNOWN: i32 = 2;
 pub const VIOLATED: i32 = 1;
 pub const UNREADABLE: i32 = 3;
 

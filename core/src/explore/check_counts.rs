@@ -3,8 +3,8 @@
 
 use crate::check::Judgement;
 use crate::declare::CheckKind;
-use crate::language::Scenario;
-use crate::run::why_switched_off;
+use crate::language::{Expectation, Kind, Property, Scenario};
+use crate::run::{Claim, ClaimKind, ClaimStatus, Verdict, VerdictStatus, why_switched_off};
 use crate::world::World;
 use crate::world::jobs::Configuration;
 use alloc::string::{String, ToString};
@@ -34,6 +34,31 @@ impl CheckCounts {
         self.holds + self.violated + self.unknown + self.too_early + self.not_judged
     }
 
+    /// Whether any of these runs has judged the check. A violation counts as expected, because only
+    /// the caller knows whether it fails a run.
+    pub(super) fn claim(&self, name: &str) -> Claim {
+        let status = match self {
+            CheckCounts { violated: 1.., .. } => ClaimStatus::ViolatedAsExpected,
+            CheckCounts { holds: 1.., .. } => ClaimStatus::Holds,
+            _ => ClaimStatus::NotJudged,
+        };
+        Claim::new(ClaimKind::Check, name, status).because(&self.reason)
+    }
+
+    /// The verdict on a scenario's line in one run.
+    pub(super) fn of_line(verdict: &Verdict) -> CheckCounts {
+        let reason = verdict.reason().to_string();
+        CheckCounts::of(match verdict.status() {
+            VerdictStatus::Violated => {
+                return CheckCounts { violated: 1, ..CheckCounts::default() };
+            }
+            VerdictStatus::Holds => Judgement::Holds(reason),
+            VerdictStatus::NotJudged => Judgement::NotJudged(reason),
+            VerdictStatus::NotDue => Judgement::TooEarly(reason),
+            VerdictStatus::Unknown => Judgement::Unknown(reason),
+        })
+    }
+
     pub(super) fn merge(&mut self, other: &CheckCounts) {
         self.holds += other.holds;
         self.violated += other.violated;
@@ -59,6 +84,14 @@ impl CheckCounts {
             }
         }
     }
+}
+
+/// Whether a line only demands that a check holds, so that whatever judges the check judges the line.
+pub(super) fn is_about_a_check(line: &Kind) -> bool {
+    matches!(
+        line,
+        Kind::Always(Property::Check(_)) | Kind::Expect(Expectation::Finally(Property::Check(_)))
+    )
 }
 
 /// Each check's name, with its verdict in a run that has stopped.

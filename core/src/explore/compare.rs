@@ -1,9 +1,10 @@
 //! Runs one scenario under several protocols, with the same seeds, network, faults and clients, and
 //! reports what each costs. It does not rank them.
 
-use crate::language::{Diagnostic, set_seed};
+use super::check_counts::is_about_a_check;
+use crate::language::{Diagnostic, Kind, Property, Scenario, set_seed};
 use crate::protocols::Registered;
-use crate::run::{Counts, Outcome, PLAY_US, Run};
+use crate::run::{Claim, Claims, Conclusion, Counts, Run, Verdict};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -19,7 +20,8 @@ pub struct Column {
     pub aside: u32,
     /// The number of runs, one for each seed.
     pub runs: u32,
-    /// Runs with a violation that the scenario does not expect.
+    /// Runs with a violation that the scenario does not expect, of a check or of an `always` or `never`
+    /// line.
     pub violated: u32,
     /// Runs that reached a limit, or whose history could not be judged within the budget.
     pub unknown: u32,
@@ -27,7 +29,7 @@ pub struct Column {
     pub counts: Counts,
 }
 
-/// Runs a scenario to its end (or for [`PLAY_US`]) under each protocol and seed. If `seeds` is
+/// Runs a scenario to its end under each protocol and seed. If `seeds` is
 /// empty, it uses the scenario's own seed.
 ///
 /// # Errors
@@ -37,40 +39,110 @@ pub fn side_by_side(
     protocols: &[&Registered],
     seeds: &[u64],
 ) -> Result<Vec<Column>, Vec<Diagnostic>> {
-    let original = Run::new(text)?;
-    let original_seed = [original.parsed().seed()];
-    let seeds = if seeds.is_empty() { &original_seed } else { seeds };
-    let column = |protocol: &&Registered| {
-        let declaration = protocol.declaration;
-        let switched = original.switched(declaration.name)?;
-        let mut column = Column {
-            protocol: declaration.name.to_string(),
-            title: declaration.title.to_string(),
-            aside: switched.aside.len() as u32,
-            ..Column::default()
-        };
-        let mut counts = Vec::new();
-        for &seed in seeds {
-            counts.push(play(&set_seed(original.text(), original.parsed(), seed), &mut column)?);
-        }
-        column.counts = Counts::median_of(&counts);
-        Ok(column)
-    };
-    protocols.iter().map(column).collect()
+    Comparison::of(text, protocols, seeds).map(|comparison| comparison.columns)
 }
 
-/// Runs a scenario under the column's protocol, and adds its verdicts to the column.
-fn play(text: &str, column: &mut Column) -> Result<Counts, Vec<Diagnostic>> {
-    // Switch the protocol for each seed separately, because the faults that `chaos` draws for that
-    // seed may have to be written out.
-    let switched = Run::new(text)?.switched(&column.protocol)?;
-    let mut run = Run::new(&switched.text)?;
-    let verdicts = run.finish();
-    let checks = || verdicts.iter().filter(|verdict| !verdict.formal.is_empty());
-    column.runs += 1;
-    column.violated += u32::from(checks().any(|verdict| verdict.fails));
-    let is_cut_short = run.limit_before(run.end_us().unwrap_or(PLAY_US)).is_some();
-    let is_undecided = checks().any(|verdict| verdict.outcome == Outcome::Unknown);
-    column.unknown += u32::from(is_cut_short || is_undecided);
-    Ok(run.counts())
+/// Everything that [`side_by_side`] finds.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Comparison {
+    /// One for each protocol.
+    pub columns: Vec<Column>,
+    /// For each column, what its runs have judged.
+    pub claims: Vec<Claims>,
+}
+
+impl Comparison {
+    /// Like [`side_by_side`].
+    ///
+    /// # Errors
+    /// The scenario is invalid, or cannot run under one of the protocols.
+    pub fn of(
+        text: &str,
+        protocols: &[&Registered],
+        seeds: &[u64],
+    ) -> Result<Comparison, Vec<Diagnostic>> {
+        let original = Run::new(text)?;
+        let original_seed = [original.parsed().seed()];
+        let seeds = if seeds.is_empty() { &original_seed } else { seeds };
+        let mut comparison = Comparison::default();
+        for declaration in protocols.iter().map(|it| it.declaration) {
+            let mut column = Column {
+                protocol: declaration.name.to_string(),
+                title: declaration.title.to_string(),
+                aside: original.switched(declaration.name)?.aside.len() as u32,
+                ..Column::default()
+            };
+            let (mut counts, mut all) = (Vec::new(), Claims::default());
+            for &seed in seeds {
+                let run = Comparison::run(&original, declaration.name, seed)?;
+                let claims = run.claims_in_comparison(original.parsed());
+                let is_undecided = claims.iter().any(|it| it.conclusion() == Conclusion::Unknown);
+                column.runs += 1;
+                column.violated += u32::from(claims.conclusion() == Conclusion::Violated);
+                column.unknown += u32::from(is_undecided || !claims.doubts().is_empty());
+                counts.push(run.counts());
+                all.merge(claims);
+            }
+            column.counts = Counts::median_of(&counts);
+            comparison.columns.push(column);
+            comparison.claims.push(all);
+        }
+        Ok(comparison)
+    }
+
+    /// Plays a scenario with this seed under another protocol, for as long as under its own.
+    ///
+    /// # Errors
+    /// The scenario cannot run under that protocol.
+    pub fn run(original: &Run, protocol: &str, seed: u64) -> Result<Run, Vec<Diagnostic>> {
+        // Switch the protocol for each seed separately, because the faults that `chaos` draws for that
+        // seed may have to be written out.
+        let seeded = Run::new(&set_seed(original.text(), original.parsed(), seed))?;
+        let mut run = Run::new(&seeded.switched(protocol)?.text)?;
+        if run.length_us() != original.length_us() {
+            run = Run::new(&run.parsed().with_end(original.length_us()).to_string())?;
+        }
+        run.finish();
+        Ok(run)
+    }
+}
+
+impl Run {
+    /// What a comparison judges in this finished run of the `original` scenario under some protocol:
+    /// the checks, and the `always` and `never` lines that the protocol can express.
+    pub fn claims_in_comparison(&self, original: &Scenario) -> Claims {
+        let is_compared = |line: &Kind| match line {
+            Kind::Always(Property::Field { field, .. })
+            | Kind::Never(Property::Field { field, .. }) => {
+                self.declaration().name == original.protocol() || self.has_field(field)
+            }
+            line => matches!(line, Kind::Always(_) | Kind::Never(_)),
+        };
+        let is_judged = |verdict: &Verdict| {
+            !verdict.formal.is_empty()
+                || is_compared(&self.parsed().statements[verdict.line as usize - 1].kind)
+        };
+        let verdicts: Vec<Verdict> = self.verdicts().into_iter().filter(is_judged).collect();
+        let mut claims = self.claims_of(&verdicts);
+        for (_, line) in original.lines() {
+            let is_kept = self.parsed().lines().any(|(_, own)| own == line);
+            let reason = match line {
+                _ if is_kept && (is_compared(line) || is_about_a_check(line)) => continue,
+                Kind::Goal(_) if is_kept => continue,
+                Kind::Always(_) | Kind::Never(_) => {
+                    alloc::format!("it has no meaning under {}", self.declaration().title)
+                }
+                _ => "it is written for one protocol's run".to_string(),
+            };
+            claims.extend(Claim::skipped(line, &reason));
+        }
+        claims.skip_goals();
+        claims
+    }
+
+    fn has_field(&self, field: &str) -> bool {
+        let nodes = self.names().iter().filter_map(|name| self.inspect(name));
+        nodes.flatten().any(|(name, _)| name == field)
+    }
 }

@@ -8,7 +8,7 @@ use crate::language::*;
 use crate::language::{Diagnostic, parse};
 use crate::process::NodeId;
 use crate::protocols::{VOCABULARIES, find};
-use crate::run::{PLAY_US, expand_chaos};
+use crate::run::expand_chaos;
 use crate::world::jobs::{Configuration, Operations};
 use crate::world::{
     EventId, Kernel, LineClass, Loss, NONE, TraceEvent, TraceEventKind, link_setting_code,
@@ -37,8 +37,11 @@ pub struct Frozen {
 pub fn freeze(text: &str) -> Result<Frozen, Vec<Diagnostic>> {
     let scenario = parse(text, VOCABULARIES)?;
     let Some(protocol) = find(scenario.protocol()) else { return Err(Vec::new()) };
-    let until_us = scenario.end_us().unwrap_or(PLAY_US);
-    let scenario = expand_chaos(&scenario, protocol.declaration);
+    let until_us = scenario.length_us();
+    let mut scenario = expand_chaos(&scenario, protocol.declaration);
+    if scenario.length_us() != until_us {
+        scenario = scenario.with_end(until_us);
+    }
     let original = record(&scenario, protocol, until_us);
     let mut frozen = expand_rates(&resolve_selectors(&scenario, &original), &original);
     // Rewrite the last trigger first, so that the line numbers of the remaining ones stay valid.
@@ -342,7 +345,7 @@ mod tests {
     fn trace_hash_of(text: &str) -> u64 {
         let scenario = parse(text, VOCABULARIES).expect("parses");
         let protocol = find(scenario.protocol()).expect("is known");
-        trace_hash(&record(&scenario, protocol, scenario.end_us().unwrap_or(PLAY_US)).trace)
+        trace_hash(&record(&scenario, protocol, scenario.length_us()).trace)
     }
 
     fn frozen(text: &str) -> (Scenario, bool) {

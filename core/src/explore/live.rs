@@ -71,7 +71,7 @@ pub(super) fn demand_progress_under(
     let Deadlines { bound_us, within_us, .. } = relax_timeouts(&mut scenario);
     let within_us = if scenario.is_design() { DESIGN_RECOVERY_US } else { within_us };
     let promises = scenario.promise_lines();
-    let end_us = scenario.end_us().unwrap_or(10_000_000);
+    let end_us = scenario.length_us();
     let core_us = (end_us / 1_500).max(10) * 1_000;
     let faults_end_us = core_us * 8 / 10;
     for statement in &mut scenario.statements {

@@ -40,7 +40,7 @@ pub mod vary;
 pub use crate::released::explore::*;
 pub use catalogue::{chaos_run, chaos_text, random_bugs};
 pub use check_counts::CheckCounts;
-pub use compare::{Column, side_by_side};
+pub use compare::{Column, Comparison, side_by_side};
 pub use freeze::{Frozen, freeze};
 #[doc(hidden)]
 pub use generate::HANGING_DISK;
@@ -48,13 +48,15 @@ pub use generate::{System, Trial, random_run, random_text, random_text_of};
 pub use live::liveness_test;
 pub use promises::{promises, promises_under};
 pub use reference_checker::ReferenceChecker;
-pub use shrink::{Hit, Progress, Proposal, Reductions, Shrink, ShrinkError, Size, violates_any};
+pub use shrink::{
+    Hit, Progress, Proposal, Reductions, Shrink, ShrinkError, Size, claims_with_seed, violates_any,
+};
 pub use survey::{
     PROGRESS, PromiseResult, Row, SYSTEMS, Survey, SystemModel, survey, survey_with_unknown,
     system_text,
 };
 pub use sweep::{
     CrossChecks, Report, STEPS_MAX, count_ignored_expectations, judge_among, judge_expectations,
-    judge_run, without_ignored_expectations,
+    judge_run, skipped_by_sweep, without_ignored_expectations,
 };
 pub use tally::{Count, Counter, HEADINGS, Tally};

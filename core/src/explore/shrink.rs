@@ -11,11 +11,13 @@ mod reproduce;
 pub use reductions::Reductions;
 pub use reproduce::Hit;
 
+use super::check_counts::{self, is_about_a_check};
 use super::promises::promises;
+use crate::declare::CheckKind;
 use crate::language::*;
 use crate::language::{Diagnostic, check_called, check_words, parse};
 use crate::protocols::{PROFILES, Profile, Registered};
-use crate::run::{PLAY_US, profiles, read, world_of};
+use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, PLAY_US, profiles, read, world_of};
 use crate::world::World;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -427,7 +429,10 @@ fn without_annotations(scenario: &Scenario, keeps: impl Fn(&Kind) -> bool) -> Sc
     };
     let kept = scenario.statements.iter().filter(affects_run);
     let bare = kept.map(|statement| Statement::new(statement.kind.clone()));
-    Scenario::new(bare.chain(scenario.promise_lines()).collect())
+    let bare = Scenario::new(bare.chain(scenario.promise_lines()).collect());
+    // Without an `end`, removing a late line or writing out the faults would change the length.
+    let length_us = scenario.length_us();
+    if length_us != PLAY_US || bare.chaos().is_some() { bare.with_end(length_us) } else { bare }
 }
 
 /// Whether the scenario violates any check when it runs with this seed.
@@ -435,6 +440,35 @@ pub fn violates_any(scenario: &Scenario, protocol: &Registered, seed: u64) -> bo
     let scenario = with_seed(scenario, seed);
     let world = play_until(&scenario, protocol, |world| !world.violations().is_empty());
     !world.violations().is_empty()
+}
+
+/// What a search for a violated check has judged in the run with this seed. It stops at the first
+/// violation, even if the scenario expects that, and it judges none of the scenario's lines.
+pub fn claims_with_seed(scenario: &Scenario, protocol: &Registered, seed: u64) -> Claims {
+    let scenario = with_seed(scenario, seed);
+    let world = play_until(&scenario, protocol, |world| !world.violations().is_empty());
+    let checks = check_counts::of_run(&scenario, &world);
+    let mut claims = Claims::default();
+    for (name, counts) in checks {
+        let claim = counts.claim(name);
+        claims.push(if counts.unknown > 0 {
+            Claim { status: ClaimStatus::Unknown, ..claim }
+        } else {
+            claim
+        });
+    }
+    let checks = protocol.declaration.checks;
+    let assertions = checks.iter().filter(|check| check.kind() == CheckKind::Assertions);
+    claims.extend(assertions.map(|it| Claim::new(ClaimKind::Check, it.plain, ClaimStatus::Holds)));
+    for violation in world.violations() {
+        let name = checks[usize::from(violation.check)].plain;
+        claims.merge(Claim::new(ClaimKind::Check, name, ClaimStatus::Violated).into());
+    }
+    if world.kernel.steps >= super::STEPS_MAX || world.is_overloaded() {
+        claims.doubt("a run reached a limit");
+    }
+    claims.skip_lines(&scenario, "the search judges only checks", |line| !is_about_a_check(line));
+    claims
 }
 
 fn violates(world: &World, check: u8) -> bool {
@@ -448,7 +482,7 @@ fn play_until(
     is_done: impl Fn(&World) -> bool,
 ) -> World {
     let mut world = world_of(scenario, protocol);
-    let until_us = scenario.end_us().unwrap_or(PLAY_US);
+    let until_us = scenario.length_us();
     loop {
         world.kernel.out.clear();
         let must_stop =

@@ -14,7 +14,7 @@ use crate::language::*;
 use crate::language::{Diagnostic, parse};
 use crate::protocols::{DECLARATIONS, VOCABULARIES, profile};
 use crate::rng::Rng;
-use crate::run::why_switched_off;
+use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, why_switched_off};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -120,6 +120,28 @@ impl Survey {
             Some(declared) => play_survey(declared, settings, seeds),
             None => Ok(Survey::default()),
         }
+    }
+
+    /// A claim for each promise in each system model.
+    pub fn claims(&self) -> Claims {
+        let mut claims = Claims::default();
+        for Row { promise, kept } in &self.rows {
+            for PromiseResult { system, promised, broken, .. } in kept {
+                let is_this = |it: &(String, SystemModel)| it.0 == *promise && it.1 == *system;
+                let status = match broken {
+                    1.. if *promised => ClaimStatus::Violated,
+                    1.. => ClaimStatus::ViolatedAsExpected,
+                    0 if self.not_judged.iter().any(is_this) => ClaimStatus::NotJudged,
+                    0 => ClaimStatus::Holds,
+                };
+                let name = alloc::format!("{promise} ({}, {})", system.timing, system.failures);
+                claims.push(Claim::new(ClaimKind::Check, name, status));
+            }
+        }
+        if self.unknown > 0 {
+            claims.doubt("a run reached a limit or left a check unknown");
+        }
+        claims
     }
 }
 

@@ -2,16 +2,19 @@
 //! it exercised. Some seeds also get slower cross-checks: a linearizability search over the whole
 //! history, a second run, or the brute-force reference checker.
 
+use super::check_counts::{CheckCounts, is_about_a_check};
 use super::live::STILL_HANGS;
 use super::promises::promises;
 use super::reference_checker::ReferenceChecker;
 use super::tally::{Counter, Tally};
 use crate::check::{Judgement, Verdict, Violation};
-use crate::declare::CheckKind;
+use crate::declare::{CheckKind, Declaration};
 use crate::language::Diagnostic;
-use crate::language::{Expectation, Kind, Property, Scenario};
+use crate::language::{Expectation, Kind, Property, Scenario, check_index};
 use crate::protocols::{PROFILES, Profile, Registered, profile};
-use crate::run::{Judge, Outcome, PLAY_US, VerdictStatus, profiles, read, world_of};
+use crate::run::{
+    Claim, ClaimKind, ClaimStatus, Claims, Judge, profiles, read, why_switched_off, world_of,
+};
 use crate::view::Status;
 use crate::world::jobs::{Checks, Configuration};
 use crate::world::{LineClass, TraceEvent, TraceEventKind, World};
@@ -156,7 +159,7 @@ fn play(
     let counts = |violation: &&Violation| is_counted(violation.check);
     let mut disagreements = Vec::new();
     let mut events: Vec<TraceEvent> = Vec::new();
-    let end_us = scenario.end_us().unwrap_or(PLAY_US);
+    let end_us = scenario.length_us();
     let (mut broken, mut has_ended) = (false, false);
     let hit_limit = loop {
         events.clear();
@@ -191,14 +194,21 @@ fn play(
             disagreements.push("no order of operations explains the whole history".to_string());
         }
     }
-    if has_ended && expects {
+    if has_ended {
         judge.finish(end_us, &world);
     }
     let verdicts = judge.verdicts(if has_ended { end_us } else { world.kernel.now_us }, &world);
-    let is_open = |verdict: &crate::run::Verdict| {
-        verdict.outcome == Outcome::Unknown || verdict.status() == VerdictStatus::NotDue
+    let lines = || verdicts.iter().filter(|verdict| verdict.line > 0);
+    // A generated run may end before the deadline of its own demand for progress.
+    let is_open = |claim: Claim| {
+        claim.status == ClaimStatus::Unknown && (expects || claim.kind == ClaimKind::Invariant)
     };
-    let has_open_line = has_ended && expects && verdicts.iter().any(|v| v.line > 0 && is_open(v));
+    let has_open_line = has_ended && lines().any(|it| is_open(Claim::of_verdict(it, true)));
+    let mut tally = counter.tally(scenario, &world, cross_checks.random);
+    if !cross_checks.random {
+        let own = lines().filter(|verdict| verdict.formal.is_empty());
+        tally.lines = own.map(|it| (it.plain.clone(), CheckCounts::of_line(it))).collect();
+    }
     let is_unknown = |check: u8| {
         is_counted(check) && matches!(world.last_judgement(check), Judgement::Unknown(_))
     };
@@ -208,12 +218,10 @@ fn play(
         let is_of_core = matches!(kind, Some(Kind::Expect(Expectation::Within(.., event))) if event.name == "core");
         !expects && is_of_core && has_lost_a_service(&world)
     };
-    let unmet = verdicts.into_iter().filter(|v| v.line > 0 && v.fails && !is_excused(v.line)).map(
-        |verdict| {
-            let why = judge.reason_at(verdict.line);
-            why.map_or(verdict.plain.clone(), |why| format!("{}: {why}", verdict.plain))
-        },
-    );
+    let unmet = lines().filter(|it| it.fails && !is_excused(it.line)).map(|verdict| {
+        let why = judge.reason_at(verdict.line);
+        why.map_or(verdict.plain.clone(), |why| format!("{}: {why}", verdict.plain))
+    });
     Report {
         digest: format!("{:016x}", world.kernel.digest_value()),
         violations: world.violations().iter().filter(counts).cloned().collect(),
@@ -221,7 +229,7 @@ fn play(
         broken: unmet.collect(),
         disagreements,
         unknown: hit_limit || has_unknown_check || has_open_line,
-        tally: counter.tally(scenario, &world, cross_checks.random),
+        tally,
     }
 }
 
@@ -237,6 +245,38 @@ fn has_lost_a_service(world: &World) -> bool {
 pub fn count_ignored_expectations(scenario: &Scenario) -> usize {
     let is_ignored = is_ignored_in(scenario);
     scenario.lines().filter(|(_, kind)| is_ignored(kind)).count()
+}
+
+/// The claims that fail no run of a sweep of this scenario: its goals, the checks that the protocol does
+/// not promise for it and, unless the sweep `expects`, the `expect` lines that [`judge_run`] ignores.
+pub fn skipped_by_sweep(
+    scenario: &Scenario,
+    declaration: &'static Declaration,
+    expects: bool,
+) -> Claims {
+    let (is_ignored, mut claims) = (is_ignored_in(scenario), Claims::default());
+    let is_about = |line: &Kind, check: usize| {
+        let name = line.check_name().filter(|_| is_about_a_check(line));
+        name.and_then(|name| check_index(declaration, name)) == Some(check)
+    };
+    let is_demanded = |check: usize| {
+        scenario.lines().any(|(_, line)| is_about(line, check) && (expects || !is_ignored(line)))
+    };
+    let is_on = |check: usize| why_switched_off(scenario, declaration, check).is_none();
+    let is_promised = |check: usize| is_on(check) && promises(scenario, declaration, check);
+    for (index, check) in declaration.checks.iter().enumerate() {
+        if is_on(index) && !is_promised(index) && !is_demanded(index) {
+            let claim = Claim::new(ClaimKind::Check, check.plain, ClaimStatus::Skipped);
+            claims.push(claim.because("not promised for these settings, so no run fails on it"));
+        }
+    }
+    let is_covered =
+        |line: &Kind| (0..declaration.checks.len()).any(|it| is_about(line, it) && is_promised(it));
+    let why = "an expectation is written for one seed";
+    claims.skip_lines(scenario, why, |line| !expects && is_ignored(line) && !is_covered(line));
+    claims.skip_lines(scenario, "", |line| matches!(line, Kind::Goal(_)));
+    claims.skip_goals();
+    claims
 }
 
 /// Of all expectations, only the progress that `sweep --live` demands must hold for every seed:

@@ -6,6 +6,7 @@ mod counter;
 pub use counter::Counter;
 
 use super::check_counts::CheckCounts;
+use crate::run::{Claim, ClaimKind, Claims};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -43,6 +44,9 @@ pub struct Tally {
     /// By the check's plain name. Resume files of release 0.1.0 lack them.
     #[cfg_attr(feature = "serde", serde(default))]
     checks: BTreeMap<String, CheckCounts>,
+    /// The same for the lines of a scenario that is not random, by their text.
+    #[cfg_attr(feature = "serde", serde(default, skip_serializing_if = "BTreeMap::is_empty"))]
+    pub(super) lines: BTreeMap<String, CheckCounts>,
 }
 
 /// The prefix of the rows that count the runs stopped by a limit.
@@ -61,6 +65,9 @@ impl Tally {
         self.sizes.extend(&other.sizes);
         for (name, counts) in &other.checks {
             self.add_check(name, counts);
+        }
+        for (line, counts) in &other.lines {
+            self.lines.entry(line.clone()).or_default().merge(counts);
         }
         for (heading, rows) in &other.rows {
             for (name, count) in rows {
@@ -110,6 +117,17 @@ impl Tally {
     /// The checks that neither held nor were violated in any run.
     pub fn never_judged(&self) -> impl Iterator<Item = (&str, &CheckCounts)> {
         self.checks().filter(|(_, it)| it.runs() == self.runs && it.holds + it.violated == 0)
+    }
+
+    /// What the runs have judged of each check and line. Whether a run failed or was undecided depends
+    /// on what the protocol promises there, so the caller adds that from each [`Report`](super::Report).
+    pub fn claims(&self) -> Claims {
+        let checks = self.checks.iter().map(|(name, counts)| counts.claim(name));
+        let lines = self.lines.iter().map(|(line, counts)| {
+            let claim = counts.claim(line);
+            Claim { kind: ClaimKind::of_line(line), ..claim }
+        });
+        checks.chain(lines).collect()
     }
 
     /// The limits at which runs have stopped, such as "the limit of 4 MB of appended text".

@@ -5,7 +5,7 @@ use crate::picture::Size;
 use crate::picture::Words;
 use crate::picture::sequence::Query;
 use crate::recorded::Recorded;
-use crate::run::{PLAY_US, Run, seconds};
+use crate::run::{Run, seconds};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -16,7 +16,7 @@ const NARROW_PX: f64 = 390.0;
 /// Moves the cursor to the run's first violation, or else to its end, and returns that time in
 /// virtual µs.
 pub fn sequence_instant(run: &mut Run) -> u64 {
-    run.seek(run.end_us().unwrap_or(PLAY_US));
+    run.seek(run.length_us());
     let instant_us = run.violations().first().map_or(run.time_us(), |it| it.time_us);
     run.seek(instant_us);
     instant_us

@@ -6,7 +6,7 @@ use super::describe::describe;
 use super::spacetime::spacetime_document;
 use crate::picture::spacetime::Window;
 use crate::picture::{Shape, Size, Theme, Words};
-use crate::run::{Beat, PLAY_US, Run, seconds};
+use crate::run::{Beat, Run, seconds};
 use crate::view::{MovedNode, StageView};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -128,7 +128,7 @@ fn has_captions(run: &Run) -> bool {
 /// order of preference, that is its first violation, its middle caption, its last fault, or its
 /// midpoint.
 pub fn key_instant(run: &mut Run) -> u64 {
-    let end_us = run.end_us().unwrap_or(PLAY_US);
+    let end_us = run.length_us();
     run.seek(end_us);
     let shown = run.beats().0;
     let instant_us = match run.violation() {

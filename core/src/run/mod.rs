@@ -21,7 +21,7 @@
 //!   they say otherwise.
 //! - The *head* ([`Run::head_us`]) is the furthest time that has been computed.
 //! - The *end* ([`Run::end_us`]) comes from the scenario's `end` line, if it has one. The cursor
-//!   never passes it.
+//!   never passes it. Without one, [`Run::finish`] stops at the run's [length](Run::length_us).
 //!
 //! # Seeking
 //!
@@ -51,7 +51,8 @@
 //! | [`NotDue`](VerdictStatus::NotDue) | It is an expectation whose time has not come |
 //!
 //! A scenario may expect a violation, for example to demonstrate a bug. So use [`Verdict::fails`]
-//! to decide whether a run has failed.
+//! to decide whether a run has failed. A run that has not failed may still be undecided:
+//! [`Run::claims`] says whether it has passed.
 //!
 //! # Limits
 //!
@@ -83,6 +84,7 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 
+pub use crate::language::PLAY_US;
 #[doc(hidden)]
 pub use crate::released::run::*;
 pub use act::action_bar::ActionView;
@@ -100,6 +102,7 @@ pub use explain::divergence::{Divergence, compare};
 pub use explain::operations::{OperationState, OperationView};
 pub(crate) use explain::state_change::merge_fields;
 pub use explain::state_change::{FieldChange, StateChange};
+pub use judge::claims::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion};
 pub use judge::former_names::former_check_name;
 pub use judge::unjudged::why_switched_off;
 pub use judge::verdict::{Outcome, Verdict, VerdictStatus};
@@ -142,9 +145,6 @@ use play::trace::Trace;
 use play::trace_index::TraceIndex;
 use play::yielding::Yielding;
 
-/// How long [`Run::finish`] plays a scenario that has no `end` line, in virtual µs.
-pub const PLAY_US: u64 = 10_000_000;
-
 /// The most steps that one call of [`Run::advance`], [`Run::seek`] or [`Run::finish`] takes. A run
 /// that never gets past one instant therefore cannot hang its caller. In a long run the count starts
 /// again with each segment.
@@ -168,10 +168,10 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// | Start | [`new`](Self::new), or [`among`](Self::among) for a protocol of your own |
 /// | Play | [`finish`](Self::finish), [`advance`](Self::advance), [`step`](Self::step) |
 /// | Rewind | [`seek`](Self::seek), [`step_back`](Self::step_back) |
-/// | Tell the time | [`time_us`](Self::time_us), [`head_us`](Self::head_us), [`end_us`](Self::end_us), [`limit`](Self::limit) |
+/// | Tell the time | [`time_us`](Self::time_us), [`head_us`](Self::head_us), [`end_us`](Self::end_us), [`length_us`](Self::length_us), [`limit`](Self::limit) |
 /// | Change the scenario | [`act`](Self::act), [`edit`](Self::edit) |
 /// | Prepare a change | [`preview`](Self::preview), [`retimed`](Self::retimed), [`switched`](Self::switched), [`without_bug`](Self::without_bug), [`button_text`](Self::button_text) |
-/// | Judge | [`verdicts`](Self::verdicts), [`violation`](Self::violation), [`goals`](Self::goals), [`warnings`](Self::warnings) |
+/// | Judge | [`claims`](Self::claims), [`verdicts`](Self::verdicts), [`violation`](Self::violation), [`goals`](Self::goals), [`warnings`](Self::warnings) |
 /// | Look at nodes and clients | [`inspect`](Self::inspect), [`active_faults`](Self::active_faults), [`operations`](Self::operations), [`world`](Self::world) |
 /// | Read the trace | [`events`](Self::events), [`event`](Self::event), [`notable_events`](Self::notable_events), [`digest`](Self::digest), [`words_of`], [`compare`] |
 /// | Explain | [`evidence`](Self::evidence), [`proof`](Self::proof), [`causes`](Self::causes), [`transcript`](Self::transcript), [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
@@ -400,6 +400,11 @@ impl Run {
         self.scenario.end_us()
     }
 
+    /// How long [`finish`](Run::finish) plays, in virtual µs. See [`Scenario::length_us`].
+    pub fn length_us(&self) -> u64 {
+        self.scenario.length_us()
+    }
+
     /// Whether the cursor is at the scenario's end.
     pub fn ended(&self) -> bool {
         self.end_us().is_some_and(|end_us| self.now_us >= end_us)
@@ -449,6 +454,16 @@ impl Run {
     /// expectations.
     pub fn verdicts(&self) -> Vec<Verdict> {
         self.judge.verdicts(self.now_us, &self.world)
+    }
+
+    /// How the lines about the whole run that are not due yet would be judged if it ended at the
+    /// cursor. That includes a design's `goal` lines. Only a run without an `end` has such verdicts,
+    /// because a player never reaches its end.
+    pub fn verdicts_so_far(&self) -> Vec<Verdict> {
+        match self.end_us() {
+            Some(_) => Vec::new(),
+            None => self.judge.verdicts_so_far(self.now_us, &self.world),
+        }
     }
 
     /// When an `expect`, `always` or `never` line was first found not to hold, with its number. It

@@ -29,7 +29,7 @@ export interface ChecksDeps {
 /** `folded` holds the collapsible sections that follow the checks: the costs and the event log. */
 export function checksTemplate(deps: ChecksDeps, folded: unknown): TemplateResult {
   const view = deps.run.view;
-  const checks = violatedFirst(view?.checks ?? []);
+  const checks = violatedFirst(view?.shownChecks ?? []);
   const own = checks.filter((check) => !isTest(check));
   const violated = checks.filter(isBroken).length;
   const summary =

@@ -31,7 +31,7 @@ export function tabLabel(panel: SidePanel, tab: Tab): string {
 
 export function tabsTemplate({ shell, run, panel }: TabsDeps): TemplateResult {
   const { selectedTab, isOpen } = panel;
-  const { text, status } = summaryOf(run.view?.checks ?? []);
+  const { text, status } = summaryOf(run.view?.shownChecks ?? []);
   const tabTemplate = (tab: Tab, place: number): TemplateResult => {
     const isShown = isOpen && tab === selectedTab;
     return html`<button
@@ -59,7 +59,7 @@ export function tabsTemplate({ shell, run, panel }: TabsDeps): TemplateResult {
 
 /** Where there is no room for the tabs, the verdict's symbol opens the checks. */
 export function verdictButton({ run, panel }: Omit<TabsDeps, "shell">): TemplateResult {
-  const { text, status } = summaryOf(run.view?.checks ?? []);
+  const { text, status } = summaryOf(run.view?.shownChecks ?? []);
   return html`<button
     class="icon-button quiet verdict-icon"
     aria-label=${texts.checksVerdict(text)}

@@ -2,17 +2,18 @@
 
 import * as texts from "#texts";
 import type { TemplateResult } from "lit";
-import type { CheckStatus, CheckView } from "../../engine/interface.js";
+import type { CheckStatus, ShownCheck } from "../../engine/interface.js";
 import * as icons from "../../shared/icons.js";
 
-export const statusOf = ({ status, state }: CheckView): CheckStatus =>
+export const statusOf = ({ status, state }: ShownCheck): CheckStatus =>
   status ?? (state === "pending" ? "not due" : state);
 
 /** An `expect`, `always` or `never` line is a test of the scenario, not a check of the protocol. */
-export const isTest = (check: CheckView): boolean => check.formal === "";
+export const isTest = (check: ShownCheck): boolean => check.formal === "";
 
 /** Violated by an event. An expectation, which has no formal name, is only not met. */
-export const isBroken = (check: CheckView): boolean => check.state === "violated" && !isTest(check);
+export const isBroken = (check: ShownCheck): boolean =>
+  check.state === "violated" && !isTest(check);
 
 export const STATUS_ICONS: Record<CheckStatus, TemplateResult> = {
   holds: icons.tick,
@@ -22,18 +23,18 @@ export const STATUS_ICONS: Record<CheckStatus, TemplateResult> = {
   "not due": icons.pending,
 };
 
-export function statusText(check: CheckView): string {
+export function statusText(check: ShownCheck): string {
   const unknown = check.state === "pending" ? texts.tooEarlyToTell : texts.isUnknown;
   return {
     holds: texts.holdsSoFar,
-    violated: texts.isViolated,
+    violated: check.is_so_far ? texts.notMetSoFar : texts.isViolated,
     unknown,
     "not judged": texts.notJudged,
     "not due": texts.notDueYet,
   }[statusOf(check)];
 }
 
-const count = (among: readonly CheckView[], status: CheckStatus): number =>
+const count = (among: readonly ShownCheck[], status: CheckStatus): number =>
   among.filter((check) => statusOf(check) === status).length;
 
 /** The verdict on a run in a few words. */
@@ -43,11 +44,13 @@ interface Summary {
   readonly status: CheckStatus;
 }
 
-export function summaryOf(all: readonly CheckView[]): Summary {
+export function summaryOf(all: readonly ShownCheck[]): Summary {
   const checks = all.filter((check) => !isTest(check));
   const [broken, unmet] = [count(checks, "violated"), count(all, "violated")];
   if (broken > 0) return { text: texts.violatedCount(broken), status: "violated" };
-  if (unmet > 0) return { text: texts.unmetCount(unmet), status: "unknown" };
+  const isFinal = all.some((check) => statusOf(check) === "violated" && !check.is_so_far);
+  const unmetText = isFinal ? texts.unmetCount : texts.unmetSoFarCount;
+  if (unmet > 0) return { text: unmetText(unmet), status: "unknown" };
   const unknown = count(all, "unknown");
   if (unknown > 0) return { text: texts.unknownCount(unknown), status: "unknown" };
   const holding = count(checks, "holds");

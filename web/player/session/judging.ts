@@ -3,8 +3,8 @@
 import { Reached } from "../../engine/clock.js";
 import type { Session } from "../../engine/session.js";
 
-/** A scenario without an `end` runs in strides until it is judged, but no longer than this. */
-const HORIZON_US = 120_000_000;
+/** A scenario without an `end` runs in strides until it is judged, even past its length, but this far at most. */
+const LONGEST_WAIT_US = 120_000_000;
 const STRIDE_US = 1_000_000;
 
 /** Runs from the start to the first violation, or until nothing is left to judge. */
@@ -18,6 +18,7 @@ export function runToVerdict(session: Session): void {
     const isOpen = engine
       .checks()
       .some(({ status }) => status === "unknown" || status === "not due");
-    return reached !== Reached.Until || !isOpen || engine.time() >= HORIZON_US;
+    const untilUs = isOpen ? Math.max(LONGEST_WAIT_US, engine.length()) : engine.length();
+    return reached !== Reached.Until || engine.time() >= untilUs;
   });
 }

@@ -21,8 +21,8 @@ export interface Replayed {
   readonly changes: ReturnType<Engine["changes"]>;
 }
 
-/** How far a scenario without an `end` is played. */
-const HORIZON_US = 120_000_000;
+/** An answer without an `end` may have been watched for long before it reached its goal. */
+const WATCHED_US = 120_000_000;
 const FIRST_STRIDE_US = 1_000_000;
 
 /** Throws `Refused` if either scenario is invalid. */
@@ -35,7 +35,7 @@ export function replay(Simulator: EngineClass, { scenario, source, goals }: Answ
         .flatMap((task) => testedInLab(task, scenario) ?? []);
       if (tested.length > 0 && tested.length === goals.length)
         return { assessments: tested, changes: engine.changes(source) };
-      const endUs = engine.end() ?? HORIZON_US;
+      const endUs = engine.length_covering(WATCHED_US);
       for (let untilUs = FIRST_STRIDE_US; ; untilUs *= 2) {
         engine.seek(Math.min(untilUs, endUs));
         const assessments = engine

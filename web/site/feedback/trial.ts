@@ -29,9 +29,6 @@ export interface Trial {
   readonly endUs: number;
 }
 
-/** How far a scenario without an `end` is played. */
-const HORIZON_US = 10_000_000;
-
 export function withEngine<T>(
   Simulator: EngineClass,
   scenario: string,
@@ -52,7 +49,7 @@ export const changesOf = (engine: Engine, { source }: Judged): Change[] =>
 export function trialOf(Simulator: EngineClass, scenario: string, judged: Judged): Trial {
   const { source, goal } = judged;
   return withEngine(Simulator, scenario, (engine) => {
-    const endUs = engine.end() ?? HORIZON_US;
+    const endUs = engine.length();
     engine.seek(endUs);
     const assessment = engine.assess(source).find((it) => it.goal === goal);
     const violation = engine.violation();
@@ -85,7 +82,7 @@ export function solves(
   { source, goal }: Judged,
 ): boolean {
   return withEngine(Simulator, scenario, (engine) => {
-    engine.seek(engine.end() ?? HORIZON_US);
+    engine.seek(engine.length());
     return engine.assess(source).some((it) => it.goal === goal && it.reached !== undefined);
   });
 }

@@ -20,6 +20,8 @@ export const notDueYet = "not due yet";
 export const eventsAndVerdict = (events: number, verdict: string) =>
   `${counted(events, "event", "events")}, ${verdict}`;
 export const unmetCount = (count: number) => `${counted(count, "test", "tests")} failed`;
+export const notMetSoFar = "not met so far";
+export const unmetSoFarCount = (count: number) => `${amount(count)} not met so far`;
 export const violatedCount = (count: number) => `${amount(count)} violated`;
 export const unknownCount = (count: number) => `${amount(count)} unknown`;
 export const expectationsMet = (met: number, all: number) =>

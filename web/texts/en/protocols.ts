@@ -12,6 +12,7 @@ export const maximumWait = "Maximum latency";
 export const leaders = "Leaders";
 export const protocolsHelp = (end: string) =>
   `Each protocol runs with the same clients, seed and faults until ${end}.`;
+export const whatIsNotCompared = "Lines of the scenario that are not judged here";
 export const duringThePartition = "During the partition";
 export const partitionTableHelp =
   "No protocol can guarantee both an answer on each side and no stale value, although one run may be lucky. The time to converge starts when the partition heals, with the clients stopped. A dash means that the replicas still differ.";

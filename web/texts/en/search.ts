@@ -21,6 +21,10 @@ export const workerCount = (workers: number) =>
 export const seedsHold = (seeds: number) => `${counted(seeds, "seed", "seeds")}, 0 violations`;
 export const seedsHoldAtRate = (seeds: number, rate: number) =>
   `${counted(seeds, "seed", "seeds")}, 0 violations, ${amount(rate)}/s`;
+export const seedsWithoutAVerdict = (seeds: number) =>
+  `${counted(seeds, "seed", "seeds")} reached a limit or left a check undecided, so a violation may have been missed.`;
+export const notJudgedWithAnySeed = (names: readonly string[]) =>
+  `The search has not judged ${names.map((name) => `“${name}”`).join(", ")}.`;
 export const makingItSmaller = "Shrinking the scenario…";
 export const openShrunkRun = "Open the shrunk scenario";
 export const smallEnough = "Stop shrinking";

@@ -35,12 +35,14 @@ mod trial;
 mod verdicts;
 mod why;
 
+pub use crate::run::Conclusion;
 pub use measurements::{Measured, measure_all};
-pub use report::{Cell, Conclusion, Findings, Remedy, Report, Row, Table};
+pub use report::{Cell, Findings, Remedy, Report, Row, Table};
 pub use source::Source;
 pub use stage::Stage;
 pub use trial::{Job, Observation, Trial};
 
+use crate::run::ClaimStatus;
 use alloc::boxed::Box;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -152,8 +154,18 @@ impl Inquiry {
         let mut report = self.question.report(&self.results);
         report.partial = !self.wanted().is_empty();
         if report.partial {
-            report.status = report.status.max(Conclusion::Unknown);
+            report.claims.doubt("some runs have not been played");
         }
+        report.status = report.claims.conclusion();
+        let open =
+            [ClaimStatus::Unknown, ClaimStatus::NotJudged].map(|it| report.claims.clauses(it));
+        let open = open.concat().into_iter().filter(|_| !report.partial);
+        report.notes.extend(open.map(|clause| alloc::format!("Not judged: {clause}.")));
+        let missed = report.claims.iter().filter(|it| it.status == ClaimStatus::NotReached);
+        let missed = missed.filter(|_| !report.partial);
+        report
+            .notes
+            .extend(missed.map(|it| alloc::format!("The goal “{}” is not reached.", it.name)));
         report
     }
 

@@ -3,6 +3,7 @@
 use super::{RunId, capacity, compare, failures, why};
 use crate::design::{DataError, Metric, Unit};
 use crate::diagram::duration_text;
+use crate::run::{Claims, Conclusion};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -10,29 +11,17 @@ use alloc::vec::Vec;
 /// The most lines that a note quotes.
 const QUOTED_MAX: usize = 8;
 
-/// What an answer amounts to, from best to worst.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "lowercase"))]
-#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
-#[non_exhaustive]
-pub enum Conclusion {
-    /// No goal is violated.
-    #[default]
-    Holds,
-    /// The work was stopped, a run reached a limit, or a goal could not be decided.
-    Unknown,
-    /// A goal is violated.
-    Violated,
-}
-
 /// The answer to a question.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[non_exhaustive]
 pub struct Report {
-    /// What it amounts to.
+    /// What its claims amount to.
     pub status: Conclusion,
+    /// What was judged.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub claims: Claims,
     /// Whether runs are missing or were stopped.
     pub partial: bool,
     /// The answer in a sentence or two. It is empty if nothing is known yet.

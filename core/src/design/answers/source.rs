@@ -7,7 +7,6 @@ use crate::language::{
     Action, Diagnostic, Draft, Expectation, Goal, Kind, Reached, Value, freeze_chaos, parse,
 };
 use crate::protocols::{DECLARATIONS, VOCABULARIES};
-use crate::run::PLAY_US;
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -39,6 +38,8 @@ pub(super) struct Line {
 #[derive(Clone, Debug)]
 pub struct Source {
     pub(super) text: String,
+    /// The same with an `end` line, if it would otherwise be played for another length.
+    pub(super) played: String,
     pub(super) design: Design,
     pub(super) declaration: &'static Declaration,
     pub(super) seed: u64,
@@ -53,6 +54,14 @@ impl Source {
     /// # Errors
     /// Returns a diagnostic for each mistake, or one that says that the scenario is no design.
     pub fn new(text: &str) -> Result<Source, Vec<Diagnostic>> {
+        Source::covering(text, 0)
+    }
+
+    /// Like [`new`](Source::new), but a run without an `end` goes on at least until `shown_us`.
+    ///
+    /// # Errors
+    /// The same as for [`new`](Source::new).
+    pub fn covering(text: &str, shown_us: u64) -> Result<Source, Vec<Diagnostic>> {
         let mut scenario = parse(text, VOCABULARIES)?;
         let declaration = DECLARATIONS.iter().copied().find(|it| it.name == PROTOCOL);
         let Some((design, declaration)) = scenario.design().zip(declaration) else {
@@ -64,9 +73,16 @@ impl Source {
                 hint: format!("A design begins with “protocol {PROTOCOL}” and lists its parts."),
             }]);
         };
+        let end_us = scenario.length_covering_us(shown_us);
+        let played = match end_us == scenario.length_us() {
+            true => text.into(),
+            false => scenario.with_end(end_us).to_string(),
+        };
         if let Some(frozen) = freeze_chaos(text, &scenario, declaration) {
             scenario = parse(&frozen, VOCABULARIES)?;
         }
+        // A run without one of the lines must be just as long.
+        scenario = scenario.with_end(end_us);
         for statement in &mut scenario.statements {
             statement.comment = None;
             if let Kind::Goal(goal) = &statement.kind {
@@ -78,10 +94,11 @@ impl Source {
         });
         Ok(Source {
             text: text.into(),
+            played,
             design,
             declaration,
             seed: scenario.seed(),
-            end_us: scenario.end_us().unwrap_or(PLAY_US),
+            end_us,
             lines: lines.collect(),
         })
     }
@@ -89,6 +106,11 @@ impl Source {
     /// The scenario as it was written.
     pub fn text(&self) -> &str {
         &self.text
+    }
+
+    /// The scenario of its run, which lasts until [`end_us`](Source::end_us).
+    pub fn played(&self) -> &str {
+        &self.played
     }
 
     /// When its run ends, in µs.

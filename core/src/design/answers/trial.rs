@@ -5,12 +5,12 @@ use super::aftermath::{Aftermath, Draining};
 use super::gauge::Gauge;
 use super::goals::asks_for_better;
 use super::measurements::{Measured, measure_all, name_of};
-use super::report::{Cell, Conclusion};
+use super::report::Cell;
 use super::verdicts::{self, GoalVerdict};
 use crate::design::{DataError, Diagnosis, Metric, Period, Subject, Threshold};
 use crate::diagram::duration_text;
 use crate::language::{Action, Expectation, Kind};
-use crate::run::{PLAY_US, Run, Stop};
+use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, Run, Stop};
 use crate::view::Status;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -183,14 +183,14 @@ impl Observation {
         *self.values.get(position)?
     }
 
-    pub(super) fn conclusion(&self) -> Conclusion {
-        let cut_short = self.cut_short.as_ref().map(|_| Conclusion::Unknown);
-        self.goals
-            .iter()
-            .map(|it| it.status.conclusion())
-            .chain(cut_short)
-            .max()
-            .unwrap_or_default()
+    pub(super) fn claims(&self) -> Claims {
+        let mut claims: Claims = self.goals.iter().map(GoalVerdict::claim).collect();
+        match &self.cut_short {
+            Some(why) => claims.doubt(format!("the run {why}")),
+            // A design may have no goal, or only such as hold by being violated as expected.
+            None => claims.push(Claim::new(ClaimKind::Check, "The run ends", ClaimStatus::Holds)),
+        }
+        claims
     }
 
     /// The focus if something is wrong there, and otherwise the whole run.
@@ -251,7 +251,7 @@ impl Trial {
 
     fn play_to_end(&mut self, steps: u64) -> bool {
         let Ok(run) = &mut self.run else { return true };
-        let (end_us, steps_max) = (end_of(run), run.steps().saturating_add(steps));
+        let (end_us, steps_max) = (run.length_us(), run.steps().saturating_add(steps));
         while !self.is_over && run.steps() <= steps_max {
             match run.advance((run.time_us() + STRIDE_US).min(end_us)) {
                 Stop::Budget => self.is_over = true,
@@ -267,7 +267,7 @@ impl Trial {
 
     /// The share of the run that has been played, from 0 to 1.
     pub fn share_played(&self) -> f64 {
-        self.run.as_ref().map_or(1.0, |run| run.time_us() as f64 / end_of(run).max(1) as f64)
+        self.run.as_ref().map_or(1.0, |run| run.time_us() as f64 / run.length_us().max(1) as f64)
     }
 
     /// Plays the rest, and returns the result.
@@ -291,7 +291,7 @@ impl Trial {
         let (now_us, interval_us) = (run.time_us(), self.job.interval_us);
         let now = duration_text(now_us);
         let cut_short = if self.is_over {
-            run.limit_before(end_of(run)).map(|limit| format!("reached {limit} at {now}"))
+            run.limit_before(run.length_us()).map(|limit| format!("reached {limit} at {now}"))
         } else {
             Some(format!("was stopped at {now}"))
         };
@@ -346,10 +346,6 @@ impl Trial {
             aftermath: Aftermath::default(),
         }
     }
-}
-
-fn end_of(run: &Run) -> u64 {
-    run.end_us().unwrap_or(PLAY_US)
 }
 
 fn has_outage(run: &Run) -> bool {

@@ -1,52 +1,15 @@
 //! The verdicts on a run's goals, in a form that can be sent from a worker.
 
-use super::report::{Cell, Conclusion, value_text};
+use super::report::{Cell, value_text};
 use crate::design::Metric;
 use crate::diagram::duration_text;
 use crate::language::{Expectation, Kind};
-use crate::run::{Run, Verdict, VerdictStatus};
+use crate::run::{Claim, ClaimKind, Run, Verdict, VerdictStatus};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-#[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
-pub(super) enum Status {
-    Holds,
-    Violated,
-    ViolatedAsExpected,
-    Unknown,
-    NotJudged,
-    /// Of a `goal` line, which fails no run.
-    NotReached,
-}
-
-impl Status {
-    pub fn word(self) -> &'static str {
-        match self {
-            Status::Holds => "holds",
-            Status::Violated => "violated",
-            Status::ViolatedAsExpected => "violated, as expected",
-            Status::Unknown => "unknown",
-            Status::NotJudged => "not judged",
-            Status::NotReached => "not reached",
-        }
-    }
-
-    pub fn conclusion(self) -> Conclusion {
-        match self {
-            Status::Violated => Conclusion::Violated,
-            Status::Unknown => Conclusion::Unknown,
-            _ => Conclusion::Holds,
-        }
-    }
-
-    pub fn cell(self) -> Cell {
-        let violated = matches!(self, Status::Violated | Status::ViolatedAsExpected);
-        Cell { text: self.word().into(), violated }
-    }
-}
+pub(super) use crate::run::ClaimStatus as Status;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -59,18 +22,31 @@ pub(super) struct GoalVerdict {
     pub detail: String,
 }
 
+impl GoalVerdict {
+    pub fn claim(&self) -> Claim {
+        let kind = if self.is_data_check { ClaimKind::Check } else { ClaimKind::Expectation };
+        Claim::new(kind, &self.goal, self.status).because(self.detail.trim_end_matches('.'))
+    }
+
+    pub fn cell(&self) -> Cell {
+        let violated = matches!(self.status, Status::Violated | Status::ViolatedAsExpected);
+        Cell { text: self.status.word().into(), violated }
+    }
+}
+
 /// The verdicts on what the scenario's lines name, and on anything else that is violated. In a run
 /// that has not reached its end, a data check does not hold yet.
 pub(super) fn of(run: &Run, is_complete: bool) -> Vec<GoalVerdict> {
     let convert = |verdict: Verdict| {
         let is_data_check = !verdict.formal.is_empty();
-        let status = match verdict.status() {
-            VerdictStatus::Violated if verdict.expected => Status::ViolatedAsExpected,
-            VerdictStatus::Violated => Status::Violated,
+        let claim = Claim::of_verdict(&verdict, true);
+        let status = match claim.status {
+            status @ (Status::Violated | Status::ViolatedAsExpected) => status,
             _ if verdict.line == 0 => return None,
-            VerdictStatus::Holds if is_complete || !is_data_check => Status::Holds,
-            VerdictStatus::NotJudged => Status::NotJudged,
-            _ => Status::Unknown,
+            Status::Holds if is_data_check && !is_complete => Status::Unknown,
+            // A promise must hold by the end, so it is unknown while it is too early to tell.
+            _ if verdict.status() == VerdictStatus::Unknown => Status::Unknown,
+            status => status,
         };
         let checks = run.declaration().checks;
         let mut violations = run.violations().iter();
@@ -101,6 +77,7 @@ pub(super) fn of(run: &Run, is_complete: bool) -> Vec<GoalVerdict> {
                 (Some(it), _) => format!("{} {}", it.statement, run.explain(it).sentence),
                 (_, Some(value)) => format!("The value is {value}."),
                 _ if has_no_value => "There was nothing to measure.".into(),
+                _ if is_complete => claim.reason,
                 _ => verdict.reason().into(),
             },
         })

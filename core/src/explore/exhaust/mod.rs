@@ -16,6 +16,7 @@
 //! The processes and checkers are the same code as in any other run. The search is breadth-first,
 //! so the first counterexample that it finds is a shortest one.
 
+mod claims;
 mod counterexample;
 mod hash;
 mod scenario;
@@ -29,6 +30,7 @@ mod tests;
 #[doc(hidden)]
 pub use crate::released::exhaust::*;
 pub use crate::world::{CommandOf, ConfigOf, Ends, Explored};
+pub use claims::claims_of;
 pub use counterexample::{Move, Sent, Syncing};
 pub use scenario::counterexample_text;
 
@@ -147,6 +149,11 @@ pub trait Search {
     fn count(&self) -> Count;
     /// The result so far.
     fn outcome(&self) -> &Outcome;
+    /// Whether the search could find a violation of the check with this index at all.
+    fn can_judge(&self, check: u8) -> bool {
+        let _ = check;
+        true
+    }
 }
 
 /// A sentence that says why the model checker cannot start.
@@ -239,5 +246,14 @@ pub fn begin(
     }
     let mut world = world_of(&scenario, protocol);
     while world.next_time().is_some_and(|next_us| next_us <= from_us) && world.step() {}
-    (explorer.begin)(&world, bounds, wanted).map_err(SearchError::Unfit)
+    let search = (explorer.begin)(&world, bounds, wanted).map_err(SearchError::Unfit)?;
+    if let Some(check) = wanted.filter(|check| !search.can_judge(*check)) {
+        let name = protocol.declaration.checks[usize::from(check)].plain;
+        let why = format!(
+            "“{name}” cannot be judged, because {}. Search a range of seeds instead.",
+            claims::NO_CLIENTS
+        );
+        return Err(SearchError::Unfit(Unsupported(why)));
+    }
+    Ok(search)
 }

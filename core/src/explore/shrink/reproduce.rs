@@ -4,7 +4,7 @@
 use crate::explore::promises::promises;
 use crate::language::{Kind, Scenario};
 use crate::protocols::Registered;
-use crate::run::{Judge, PLAY_US, world_of};
+use crate::run::{Judge, world_of};
 use crate::world::World;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -84,7 +84,7 @@ pub(super) fn reproduce(
         _ => return (None, 0),
     };
     let mut world = world_of(scenario, protocol);
-    let until_us = scenario.end_us().unwrap_or(PLAY_US).min(limit.time_us);
+    let until_us = scenario.length_us().min(limit.time_us);
     let mut hit = None;
     loop {
         world.kernel.out.clear();
@@ -114,7 +114,7 @@ pub(super) fn first_failed_line(
 ) -> (World, Option<(u32, Hit)>) {
     let mut world = world_of(scenario, protocol);
     let mut judge = Judge::new(scenario, protocol.declaration, &world);
-    let end_us = scenario.end_us().unwrap_or(PLAY_US);
+    let end_us = scenario.length_us();
     let until_us = end_us.min(limit.time_us);
     while world.kernel.steps < limit.steps && !world.is_overloaded() {
         judge.after(&world.kernel.out, &world);

@@ -2,7 +2,7 @@
 
 use crate::language::Kind;
 use crate::run::play::event_fields::fill_placeholders;
-use crate::run::{Beat, PLAY_US, Run};
+use crate::run::{Beat, Run};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -55,7 +55,7 @@ impl Run {
         };
         let latency = self.scenario.latency();
         let delays_us = HIGHLIGHT_DELAYS * latency.low.midpoint(latency.high);
-        let until = time + delays_us.max(self.end_us().unwrap_or(PLAY_US) / HIGHLIGHT_RUN_DIVISOR);
+        let until = time + delays_us.max(self.length_us() / HIGHLIGHT_RUN_DIVISOR);
         Some(CaptionPoint { line, time, event, until, names: names.iter().map(fill).collect() })
     }
 }

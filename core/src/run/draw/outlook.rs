@@ -4,7 +4,7 @@ use crate::diagram::Causes;
 use crate::language::{Expectation, Kind};
 use crate::picture::Outlook;
 use crate::run::play::trace::Trace;
-use crate::run::{EVENTS_MAX, PLAY_US, Run};
+use crate::run::{EVENTS_MAX, Run};
 use crate::world::EventId;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
@@ -32,8 +32,7 @@ impl Run {
                 return Outlook::default().with_violation(may_fail);
             }
             let mut twin = self.twin();
-            let mut times_us: Vec<u64> =
-                Outlook::times_us(self.end_us().unwrap_or(PLAY_US)).collect();
+            let mut times_us: Vec<u64> = Outlook::times_us(self.length_us()).collect();
             let reached = times_us.iter().take_while(|&&time_us| {
                 while twin.steps() < STEPS_MAX && twin.next_time().is_some_and(|it| it <= time_us) {
                     if !twin.step() {

@@ -2,7 +2,7 @@
 //! its size if the protocol has a parameter that bounds it.
 
 use crate::language::{Action, Kind, Selector};
-use crate::run::{PLAY_US, Run, parameters_at};
+use crate::run::{Run, parameters_at};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -71,7 +71,7 @@ impl Run {
         self.bound(OFFSET_BOUND).is_some_and(|bound| {
             own.iter().all(|name| {
                 let next = later.iter().find(|it| clocks_of(it.1).contains(name));
-                let until_us = next.map_or(self.end_us().unwrap_or(PLAY_US), |it| it.0);
+                let until_us = next.map_or(self.length_us(), |it| it.0);
                 let clock = clocks.get(name).copied().unwrap_or_default();
                 [time_us, until_us].iter().all(|us| clock.offset_at(*us).abs() <= bound)
             })

@@ -1,6 +1,7 @@
 //! Judges a scenario's expectations and goals. It looks at the world between steps, decides each
 //! line once, and remembers when.
 
+pub(super) mod claims;
 mod condition;
 pub(super) mod design_warnings;
 pub(super) mod former_names;

@@ -1,5 +1,6 @@
 //! Turns the judge's decisions and the world's checks into verdicts.
 
+use super::properties::{actual_value, found_value, holds, no_verdict};
 use super::unjudged::judged_with;
 use super::verdict::{Outcome, Verdict, describe};
 use super::{Condition, GoalView, Item, Judge, violated};
@@ -76,6 +77,34 @@ impl Judge {
         let items =
             self.items.iter().filter(|item| !self.is_a_check(item) && !item.condition.is_goal());
         checks.chain(items.map(|item| self.item_verdict(item, now_us, world))).collect()
+    }
+
+    /// The verdicts on the undecided lines about the whole run, if the run ended at `now_us`.
+    pub(in crate::run) fn verdicts_so_far(&self, now_us: u64, world: &World) -> Vec<Verdict> {
+        let lines = self.items.iter().filter(|item| !self.is_a_check(item));
+        lines.filter_map(|item| self.verdict_so_far(item, now_us, world)).collect()
+    }
+
+    fn verdict_so_far(&self, item: &Item, now_us: u64, world: &World) -> Option<Verdict> {
+        let verdict = self.item_verdict(item, now_us, world);
+        let (property, is_met) = match &item.condition {
+            _ if verdict.outcome != Outcome::Pending => return None,
+            Condition::Finally(property) => (property, holds(property, 0, now_us, world)),
+            Condition::Always(property, _) => (property, true),
+            Condition::Reach(Some(property), None) if item.waits_for_end => {
+                (property, world.violations().is_empty() && holds(property, 0, now_us, world))
+            }
+            _ => return None,
+        };
+        let has_no_value = matches!(found_value(property, now_us, world), Some(Err(_)));
+        if has_no_value || no_verdict(property, now_us, world).is_some() {
+            return None;
+        }
+        let (outcome, word) =
+            if is_met { (Outcome::Holds, "holds") } else { (Outcome::Violated, "not met") };
+        let value = actual_value(property, now_us, world);
+        let colon = if value.is_empty() { "" } else { ": " };
+        Some(Verdict { outcome, detail: alloc::format!("{word} so far{colon}{value}"), ..verdict })
     }
 
     /// The goals, and when each was reached, up to `now_us`.

@@ -5,7 +5,7 @@ use crate::diagram::duration_text;
 use crate::language::{Action, Expectation, Kind, Selector};
 use crate::process::NodeId;
 use crate::run::act::action_bar::action;
-use crate::run::{ActionView, PLAY_US, Run};
+use crate::run::{ActionView, Run};
 use crate::view::Status;
 use crate::world::jobs::Designs;
 use alloc::format;
@@ -77,7 +77,7 @@ impl Run {
 
     /// The first data error of each kind up to the cursor, promised against or not, in order of time.
     pub fn data_errors(&self) -> Vec<Rc<DataError>> {
-        let is_over = self.now_us >= self.end_us().unwrap_or(PLAY_US);
+        let is_over = self.now_us >= self.length_us();
         self.world.members.data_errors(&self.world, self.now_us, is_over)
     }
 

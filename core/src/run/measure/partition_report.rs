@@ -2,6 +2,7 @@
 //! reads and writes of keys in the clients' history, and the values that the replicas store.
 
 use super::writes::{Write, Writes};
+use crate::declare::Family;
 use crate::machine::{OperationData, Text};
 use crate::process::NodeId;
 use crate::run::Run;
@@ -42,7 +43,7 @@ pub struct Side {
     /// Reads that returned only values that had been overwritten before the read began.
     pub stale_reads: u32,
     /// Writes that began and were acknowledged during it, and that no replica has after healing,
-    /// although no later write on this side replaced them.
+    /// although no later write on this side replaced them. Where a server leads, only its copy counts.
     pub lost_writes: u32,
 }
 
@@ -53,6 +54,8 @@ type Stored = (NodeId, Text, Text);
 struct Settled {
     /// How long they took to agree, if they do.
     converged_us: Option<u64>,
+    /// The copies that will last. A follower may keep an entry that its new leader lacks, but only
+    /// until that leader next writes.
     stored: Vec<Stored>,
     /// Whether a key that is not in `stored` is really gone. A node may be down, or the protocol may
     /// not say what it stores.
@@ -189,9 +192,17 @@ impl Run {
                 || is_replicated && copies(key) < everywhere
         };
         let agree = (has_values || !held.is_empty()) && !held.iter().any(differs);
+        let leads = |id: NodeId| {
+            let status = self.world.members.status(id);
+            status.is_some_and(|it| self.world.family(it.state) == Family::Leads)
+        };
+        let mut stored = stored_at(self, servers + services);
+        if (0..servers).map(NodeId).any(leads) {
+            stored.retain(|(id, ..)| id.0 >= servers || leads(*id));
+        }
         Settled {
             converged_us: agree.then_some(changed_us - healed_us),
-            stored: stored_at(self, servers + services),
+            stored,
             is_complete: has_values && (0..servers + services).all(|id| is_up(&id)),
         }
     }

@@ -85,6 +85,58 @@ fn a_deposed_primary_loses_the_write_that_it_acknowledged() {
     assert_eq!([sides[0].lost_writes, sides[1].lost_writes], [1, 0]);
 }
 
+#[test]
+fn a_write_that_only_the_deposed_side_still_has_is_lost() {
+    for (settings, sides) in [
+        ("protocol primary-backup\nset mode async", "n1 c1 | n2 n3"),
+        ("protocol primary-backup\nnodes 5\nset mode async", "n1 n2 c1 | n3 n4 n5"),
+    ] {
+        for key in ["x", "y"] {
+            let run = played(&format!(
+                "{settings}\nclient c1\nat 500ms c1 put x 1\nat 1s partition {sides}\n\
+                 at 2s c1 put {key} 2\nat 3s heal\nat 4s c1 get {key}\nend 5s"
+            ));
+            let sides = run.partition_report().expect("it has a partition").sides;
+            assert_eq!(sides[0].lost_writes, 1, "{}", run.text());
+        }
+    }
+}
+
+/// One client writes during a partition, and reads long after it. That read is the truth.
+#[test]
+fn with_a_leader_a_write_is_lost_exactly_if_a_later_read_misses_it() {
+    let (mut lost, mut kept) = (0, 0);
+    for settings in [
+        "raft",
+        "multipaxos",
+        "zab",
+        "primary-backup\nset mode async",
+        "primary-backup\nset mode sync",
+        "replicas",
+    ] {
+        for seed in test_seeds(30) {
+            let mut rng = Rng::new(seed, Purpose::Workload, 0);
+            let sides =
+                *rng.pick(&["n1 c1 | n2 n3", "n2 c1 | n1 n3", "n1 n2 c1 | n3", "n2 n3 c1 | n1"]);
+            let run = played(&format!(
+                "protocol {settings}\nnodes 3\nseed {seed}\nclient c1\nat 1s c1 put x 1\n\
+                 at 2s partition {sides}\nat {}ms c1 put x 2\nat 5s heal\nat 9s c1 get x\nend 11s",
+                rng.between(2_001, 4_000)
+            ));
+            let history = run.operations();
+            let [_, write, read] = &history[..] else { continue };
+            if write.returned.is_none_or(|us| us > 5_000_000) || read.returned.is_none() {
+                continue;
+            }
+            let is_lost = read.answer != "2";
+            let counted = run.partition_report().expect("it has a partition").sides[0].lost_writes;
+            assert_eq!(counted, u32::from(is_lost), "{}", run.text());
+            *(if is_lost { &mut lost } else { &mut kept }) += 1;
+        }
+    }
+    assert!(lost > 0 && kept > 10, "{lost} lost, {kept} kept");
+}
+
 fn played(text: &str) -> Run {
     let mut run = Run::new(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"));
     run.finish();

@@ -5,7 +5,7 @@
 
 use crate::draw::StableHasher;
 use crate::language::{Kind, RunNote, Runs, Scenario, Statement, remove_bug};
-use crate::run::{PLAY_US, Run, Stop};
+use crate::run::{Run, Stop};
 use crate::scenario as released;
 use crate::world::Plan;
 use alloc::string::{String, ToString};
@@ -196,7 +196,7 @@ impl Run {
         const SLICE_US: u64 = 100_000;
         let mut run = Run::among(text, &self.known).ok()?;
         run.keep_no_checkpoints();
-        let end_us = run.end_us().unwrap_or(PLAY_US);
+        let end_us = run.length_us();
         while run.index.captions.awaits_an_event() && run.now_us < end_us {
             if run.seek(run.now_us + SLICE_US) == Stop::Budget {
                 break;

@@ -5,7 +5,7 @@ use crate::draw::Purpose;
 use crate::explore::random_text_of;
 use crate::protocols::DECLARATIONS;
 use crate::rng::Rng;
-use crate::run::{Beat, PLAY_US, Run};
+use crate::run::{Beat, Run};
 use crate::world::jobs::{Checks, Explanations, Operations};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -108,7 +108,7 @@ fn outcomes_are_sentences(seeds: Range<u64>) {
     for (protocol, seed) in protocols().flat_map(|it| seeds.clone().map(move |seed| (it, seed))) {
         let text = random_text(protocol, seed, &mut Rng::new(seed, Purpose::Generate, 0));
         let mut run = run_of(&text);
-        let end_us = run.end_us().unwrap_or(PLAY_US);
+        let end_us = run.length_us();
         let mut stories = Vec::new();
         for eighth in 0..=8 {
             run.seek(end_us * eighth / 8);
@@ -145,7 +145,7 @@ fn with_lasting_faults(protocol: &Declaration, seed: u64) -> (String, u64) {
     let rng = &mut Rng::new(seed, Purpose::Generate, protocol.name.bytes().map(u64::from).sum());
     let original = random_text(protocol, seed, rng);
     let run = run_of(&original);
-    let (names, end_us) = (run.names(), run.end_us().unwrap_or(PLAY_US));
+    let (names, end_us) = (run.names(), run.length_us());
     let is_kept = |line: &&str| match line.split(' ').collect::<Vec<_>>()[..] {
         ["at", _, who, ..] => names.iter().any(|name| name == who),
         [first, ..] => {

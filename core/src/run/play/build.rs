@@ -114,11 +114,7 @@ pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
 /// When the checks make their final judgement. Guest nodes can get input from outside the plan,
 /// so their world cannot know which step is the last.
 pub(in crate::run) fn final_judgement_us(scenario: &Scenario, declaration: &Declaration) -> u64 {
-    if declaration.has_guests() {
-        u64::MAX
-    } else {
-        scenario.end_us().unwrap_or(crate::run::PLAY_US)
-    }
+    if declaration.has_guests() { u64::MAX } else { scenario.length_us() }
 }
 
 fn fresh_node(name: Name, role: Role) -> Node {

@@ -1,7 +1,7 @@
 //! Moves the cursor: playing forward, stepping and seeking.
 
 use super::checkpoints::{Checkpoint, RECORDS_PER_STEP};
-use crate::run::{PLAY_US, Run, STEPS_PER_CALL, Verdict};
+use crate::run::{Run, STEPS_PER_CALL, Verdict};
 use crate::world::{EventId, Limit, TraceEventKind};
 use alloc::vec::Vec;
 
@@ -21,12 +21,12 @@ pub enum Stop {
 
 impl Run {
     /// Plays to the scenario's end without stopping at violations, and returns the final verdicts.
-    /// A scenario without an `end` line is played to [`PLAY_US`].
+    /// A scenario without an `end` line is played for its [length](Run::length_us).
     ///
     /// If a limit stops the run, the verdicts cover only the part that was played; see
     /// [`limit_before`](Run::limit_before).
     pub fn finish(&mut self) -> Vec<Verdict> {
-        let until_us = self.end_us().unwrap_or(PLAY_US);
+        let until_us = self.length_us();
         while self.now_us < until_us {
             if self.play(until_us, false, None) == Stop::Budget {
                 return self.verdicts(); // The rest of the run is unknown, so its end is not judged.

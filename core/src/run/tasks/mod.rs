@@ -10,7 +10,7 @@ mod tests;
 
 pub use changes::Change;
 
-use super::{PLAY_US, Run};
+use super::Run;
 use crate::language::{Diagnostic, Draft, Span};
 use crate::language::{Kind, Scenario};
 use alloc::format;
@@ -152,7 +152,7 @@ impl Run {
                 self.declaration().checks[usize::from(check)].plain
             ));
         }
-        let [old_us, new_us] = [original.end_us(), self.end_us()].map(|it| it.unwrap_or(PLAY_US));
+        let [old_us, new_us] = [original.length_us(), self.length_us()];
         (reached_us >= new_us && old_us != new_us).then(|| {
             format!("This task is judged over the whole run, which must end at {}.", Span(old_us))
         })

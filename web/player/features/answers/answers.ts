@@ -4,6 +4,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
+import { QUESTIONS } from "../../../engine/answers.js";
 import type { Question, Remedy } from "../../../engine/answers.js";
 import { Refused } from "../../../engine/guard.js";
 import type { CurrentRun } from "../../session/current-run.js";
@@ -31,8 +32,6 @@ export interface AnswersDeps {
   readonly edits: Edits;
 }
 
-const QUESTIONS: readonly Question[] = ["why", "failures", "capacity", "compare"];
-
 const wording = (): Record<Question, { label: string; help: string }> => ({
   why: { label: texts.whyQuestion, help: texts.whyAnswerHelp },
   failures: { label: texts.findAFailure, help: texts.failuresAnswerHelp },
@@ -49,6 +48,8 @@ export class Answers {
   readonly #opened = new Map<string, string>();
   /** The scenario that the answers are about. */
   #design = "";
+  /** How far they cover its run. One without an end may be watched for longer. */
+  #coveredUs = 0;
   #question: Question = "failures";
   /** The time of the data error that the user has asked about. */
   #errorUs: number | undefined;
@@ -73,7 +74,8 @@ export class Answers {
     clock?.pause();
     // An error belongs to the run that is shown, even if that was opened from these answers.
     const isOpened = this.#opened.has(scenario) && this.#errorUs === undefined;
-    if (scenario === this.#design || isOpened) this.#show(this.#question);
+    const isSame = scenario === this.#design && this.#lengthToCover() <= this.#coveredUs;
+    if (isSame || (isOpened && scenario !== this.#design)) this.#show(this.#question);
     else this.#startOver();
     return Promise.resolve();
   }
@@ -138,7 +140,12 @@ export class Answers {
     this.#works.clear();
     this.#opened.clear();
     this.#design = this.#deps.run.scenario;
+    this.#coveredUs = this.#lengthToCover();
     this.#show(this.#question);
+  }
+
+  #lengthToCover(): number {
+    return this.#deps.run.session?.lengthToAnswer() ?? 0;
   }
 
   /** Only the question that is shown is worked on. */
@@ -163,9 +170,10 @@ export class Answers {
             "compare",
             [this.#design, other.text],
             [texts.thisDesignName, other.name],
+            this.#coveredUs,
             update,
           )
-        : new Work(this.#question, [this.#design], [], update);
+        : new Work(this.#question, [this.#design], [], this.#coveredUs, update);
       this.#works.set(this.#question, work);
       work.start();
     } catch (error: unknown) {

@@ -42,12 +42,13 @@ export class Work {
     question: Question,
     designs: [string, ...string[]],
     names: string[],
+    shownUs: number,
     onChange: () => void,
   ) {
     [this.#design] = designs;
     const build = exportsOf(buildFor(this.#design));
     this.#inquiry = guarded(
-      () => new build.Inquiry(question === "why" ? "remedies" : question, designs, names),
+      () => new build.Inquiry(question === "why" ? "remedies" : question, designs, names, shownUs),
     );
     this.#onChange = onChange;
     this.report = this.#inquiry.report();

@@ -12,9 +12,11 @@ import {
   loadEngine,
   Refused,
 } from "../../../engine/engine.js";
+import { withEnd } from "../../../engine/builds.js";
 import { clockText } from "../../../shared/format.js";
 import type {
   CheckView,
+  ClaimsView,
   Counts,
   Measurements,
   ProtocolEntry,
@@ -45,9 +47,8 @@ export interface ProtocolsDeps {
   readonly fork: Fork;
 }
 
-/** A scenario without an end is played at least this far, and none further than the maximum. */
-const MIN_US = 2_000_000;
-const MAX_US = 30_000_000;
+/** How long one slice of a run may keep the page busy. */
+const SLICE_MS = 30;
 
 /** One protocol's run of the same faults. */
 interface Column extends Partitioned {
@@ -56,6 +57,7 @@ interface Column extends Partitioned {
   readonly counts: Counts;
   readonly measured: Measurements | undefined;
   readonly checks: readonly CheckView[];
+  readonly claims: ClaimsView;
 }
 
 interface Row {
@@ -70,7 +72,7 @@ const ofAnswers =
     counts.answered > 0 ? text(counts) : "–";
 
 const tableRows = (): readonly Row[] => [
-  { label: texts.checks, value: ({ checks }) => verdict(checks) },
+  { label: texts.checks, value: verdict },
   ...overallReadings().map(({ label, value }): Row => ({
     label,
     value: (it) => value(it.measured),
@@ -112,9 +114,7 @@ export class Protocols {
   async start(): Promise<void> {
     const { session } = this.#deps.run;
     if (session === undefined) return;
-    const end = session.read((engine) => engine.end());
-    const head = session.read((engine) => engine.head()) ?? 0;
-    this.#untilUs = Math.min(MAX_US, end ?? Math.max(MIN_US, head));
+    this.#untilUs = session.lengthToAnswer();
     const own = PROTOCOLS.find(
       ({ name }) => name === this.#deps.run.view?.description.protocol.name,
     );
@@ -146,13 +146,19 @@ export class Protocols {
   /** Plays a scenario and adds its column. Returns the names of the operations that were used. */
   async #add(text: string, switched: Switched | undefined): Promise<string[]> {
     // One at a time, so that the page stays responsive.
-    await new Promise((resolve) => window.setTimeout(resolve));
+    await nextTask();
     const hasEngine = await loadEngine(text).then(Boolean, () => false);
     if (!hasEngine) this.#deps.toast.show(texts.protocolNotFetched);
     if (this.#stopped || !hasEngine) return [];
+    const engine = guarded(() => new Simulator(withEnd(text, this.#untilUs)));
+    while (!guarded(() => engine.advance_within(this.#untilUs, SLICE_MS))) {
+      await nextTask();
+      if (this.#stopped) {
+        engine.free();
+        return [];
+      }
+    }
     return guarded(() => {
-      const engine = new Simulator(text);
-      engine.seek(this.#untilUs);
       const { title } = engine.describe().protocol;
       this.#columns.push({
         title,
@@ -160,6 +166,7 @@ export class Protocols {
         counts: engine.counts(),
         measured: engine.measurements(false),
         checks: engine.checks(),
+        claims: engine.claims_in_comparison(this.#deps.run.session?.text ?? text),
         partition: engine.partition_report(),
       });
       const used = engine.operations().map(({ request }) => request.split(" ", 1)[0] ?? "");
@@ -176,10 +183,19 @@ export class Protocols {
     return html`${isAlone ? nothing : partitionTable(this.#columns)} ${this.#restButton()}
       ${bugsTemplate(this.#deps)}
       <h3>${texts.withAnotherProtocol}</h3>
-      ${isAlone ? nothing : this.#table()}
+      ${isAlone ? nothing : [this.#table(), this.#skippedTemplate()]}
       <p class=${isAlone ? "" : "dim"} role="status">
         ${this.#over ? done : texts.playingTheOthers}
       </p>`;
+  }
+
+  #skippedTemplate(): TemplateResult | typeof nothing {
+    const clauses = new Set(this.#columns.flatMap(({ claims }) => claims.skipped));
+    if (clauses.size === 0) return nothing;
+    return html`<details class="dim">
+      <summary>${texts.whatIsNotCompared}</summary>
+      ${[...clauses].map((clause) => html`<p>${clause}</p>`)}
+    </details>`;
   }
 
   #restButton(): TemplateResult | typeof nothing {
@@ -296,6 +312,8 @@ function switchButton(deps: ProtocolsDeps, { title, switched }: Column): Templat
   </button>`;
 }
 
+const nextTask = (): Promise<void> => new Promise((resolve) => window.setTimeout(resolve));
+
 function trySwitch<T>(call: () => T): T | undefined {
   try {
     return call();
@@ -309,10 +327,12 @@ function perAnswer(count: number, { answered }: Counts): string {
   return answered === 0 ? "–" : (count / answered).toFixed(1);
 }
 
-function verdict(checks: readonly CheckView[]): string {
-  // The scenario's expectations were written for its own protocol, so only checks are compared.
+function verdict({ checks, claims }: Column): string {
+  // A violation that the scenario expects is still one that the protocols differ in.
   const own = checks.filter((check) => !isTest(check));
-  const { text, status } = summaryOf(own);
-  if (status === "violated") return texts.violatedCross(own.filter(isBroken).length);
+  const violated = own.filter(isBroken).length + claims.violated_lines.length;
+  if (violated > 0) return texts.violatedCross(violated);
+  if (claims.conclusion !== "holds") return texts.isUnknown;
+  const { text } = summaryOf(own);
   return text === texts.allHold ? texts.allHoldTick : text;
 }

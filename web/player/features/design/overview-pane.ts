@@ -112,7 +112,8 @@ function verdict(check: CheckView | undefined): unknown {
 }
 
 function goalsTemplate(model: DesignModel, { goals, requests }: Outline): TemplateResult {
-  const checks = model.deps.run.view?.checks ?? [];
+  const { openLines = [], checks: decided = [] } = model.deps.run.view ?? {};
+  const checks = [...openLines, ...decided];
   const rows = goals.map(([line, statement]) => {
     const { keyword, tokens } = readLine(statement);
     const goal = keyword === "expect" ? statement.slice(tokens[1]?.start) : statement;
@@ -152,7 +153,7 @@ function goalsTemplate(model: DesignModel, { goals, requests }: Outline): Templa
 }
 
 function promisesTemplate(model: DesignModel, { promises }: Outline): TemplateResult {
-  const checks = model.deps.run.view?.checks ?? [];
+  const checks = model.deps.run.view?.shownChecks ?? [];
   const broken = new Map(model.unpromisedErrors);
   const rows = promises.map(
     ([check, isPromised]) =>

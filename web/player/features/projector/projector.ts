@@ -51,7 +51,7 @@ export class Projector {
   template(hasReachedGoals: boolean): TemplateResult | typeof nothing {
     if (!this.#isOn) return nothing;
     const { guide } = this.#deps.panel;
-    const checks = this.#deps.run.view?.checks ?? [];
+    const checks = this.#deps.run.view?.shownChecks ?? [];
     const bad = checks.some((check) => check.state === "violated");
     const { text, status } = summaryOf(checks);
     return html`<div class="talk-state">

@@ -11,6 +11,8 @@ export type Request =
 export interface Answer {
   /** The first seed that violates a check, if a search request found one. */
   readonly seed?: number;
+  /** Otherwise, what all of this explorer's seeds have left open. */
+  readonly open?: { readonly notJudged: readonly string[]; readonly unknownSeeds: number };
   /** The progress of shrinking, and the smallest scenario so far. */
   readonly shrunk?: { readonly progress: ShrinkProgress; readonly text: string };
   readonly check?: string;
@@ -19,7 +21,9 @@ export interface Answer {
 export function answer(explorer: Explorer, request: Request): Answer {
   if (request.kind === "search") {
     const seed = explorer.search(request.from, request.count);
-    return Number.isNaN(seed) ? {} : { seed };
+    if (!Number.isNaN(seed)) return { seed };
+    const notJudged = explorer.claims().not_judged;
+    return { open: { notJudged, unknownSeeds: explorer.unknown_seeds() } };
   }
   if (request.kind === "begin") {
     explorer.begin(request.seed);

@@ -3,6 +3,7 @@ import type { Answer, Request } from "./explore-job.js";
 import type { ExplorationDeps } from "./explore.js";
 
 vi.mock("../../../engine/engine.js", () => ({ Refused: class extends Error {} }));
+vi.mock("../../../engine/builds.js", () => ({ withEnd: (text: string) => text }));
 vi.mock("./worker-pool.js", () => ({
   startWorkerPool: () =>
     Promise.resolve([
@@ -32,7 +33,7 @@ function parts(template: unknown): unknown[] {
 
 test("stopping the search while it shrinks a scenario still reports the violation", async () => {
   const deps: ExplorationDeps = Object.create({
-    run: { session: { text: "protocol raft\n" } },
+    run: { session: { text: "protocol raft\n", lengthToAnswer: () => 0 } },
     shell: { requestUpdate: () => undefined },
   });
   const exploration = new Exploration(deps);

@@ -6,7 +6,9 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { withoutFingerprints } from "../../../shared/fingerprints.js";
+import { withEnd } from "../../../engine/builds.js";
 import { Refused } from "../../../engine/engine.js";
+import type { Answer } from "./explore-job.js";
 import { startWorkerPool } from "./worker-pool.js";
 import type { Searcher } from "./worker-pool.js";
 import { readSetting } from "../../scenario/setting-lines.js";
@@ -52,6 +54,8 @@ export class Exploration {
   #finder: Searcher | undefined;
   #next = 1;
   #tried = 0;
+  /** What each worker's seeds have left open. */
+  readonly #open = new Map<Searcher, NonNullable<Answer["open"]>>();
   #begunMs = 0;
   #seed = 0;
   #check = "";
@@ -105,12 +109,13 @@ export class Exploration {
     return this.#stage === "shrinking";
   }
 
-  /** The scenario, with chaos added if the user asked for it. */
+  /** The scenario up to at least the instant on screen, with chaos added if the user asked for it. */
   #scenarioToSearch(): string | undefined {
-    this.#deps.run.clock?.settle();
-    if (this.#chaos === "") return this.#deps.run.session?.text;
+    const { clock, session } = this.#deps.run;
+    clock?.settle();
     const line = `chaos intensity=${this.#chaos}`;
-    return this.#deps.run.session?.read((engine) => engine.with_chaos(line));
+    const text = this.#chaos === "" ? session?.text : session?.read((it) => it.with_chaos(line));
+    return text && session && withEnd(text, session.lengthToAnswer());
   }
 
   /** Has one worker try seeds until any worker finds a violation. */
@@ -120,8 +125,9 @@ export class Exploration {
       const from = this.#next;
       this.#next += count;
       const begunMs = performance.now();
-      const { seed } = await searcher.ask({ kind: "search", from, count });
+      const { seed, open } = await searcher.ask({ kind: "search", from, count });
       if (this.#stage !== "searching") return;
+      if (open) this.#open.set(searcher, open);
       this.#tried += seed === undefined ? count : seed - from + 1;
       if (seed !== undefined) {
         this.#seed = seed;
@@ -200,7 +206,7 @@ export class Exploration {
             : html`<p>${texts.onlyTheseSeedsHold}</p>`
           : html`<p class="dim">${this.#poolText()}</p>`
       }
-      ${found ? nothing : noBugTemplate(this.#deps.run)}
+      ${found ? nothing : [this.#openTemplate(), noBugTemplate(this.#deps.run)]}
       <div class="dialog-tools">
         ${
           stopped
@@ -212,6 +218,15 @@ export class Exploration {
               </button>`
         }
       </div>`;
+  }
+
+  /** Says what the seeds so far have not judged. One worker that judges a claim is enough. */
+  #openTemplate(): TemplateResult {
+    const all = [...this.#open.values()];
+    const names = all[0]?.notJudged.filter((it) => all.every((own) => own.notJudged.includes(it)));
+    const unknown = all.reduce((sum, { unknownSeeds }) => sum + unknownSeeds, 0);
+    return html`${unknown > 0 ? html`<p>${texts.seedsWithoutAVerdict(unknown)}</p>` : nothing}
+    ${names?.length ? html`<p class="dim">${texts.notJudgedWithAnySeed(names)}</p>` : nothing}`;
   }
 
   #poolText(): string {
@@ -247,7 +262,7 @@ export class Exploration {
       <div class="dialog-tools">
         ${
           done
-            ? html`<button class="button filled" @click=${() => this.#open()}>
+            ? html`<button class="button filled" @click=${() => this.#openShrunkRun()}>
                 ${texts.openShrunkRun}
               </button>`
             : html`<button class="button filled" @click=${() => this.#halt()}>
@@ -262,7 +277,7 @@ export class Exploration {
     this.#deps.shell.requestUpdate();
   }
 
-  #open(): void {
+  #openShrunkRun(): void {
     const { before, now } = this.#progress ?? {};
     const text = this.#text;
     this.#deps.dialogs.close();

@@ -1,13 +1,16 @@
 //! Which messages the model checker may drop.
 
 use super::coordinator::Stage;
-use super::declare::Variant;
+use super::declare::{Invariant, Variant};
 use super::rules::Rule;
 use super::{AtomicCommit, Message, Node};
 use crate::world::{Ends, Explored};
 
 /// Participants hold different accounts and take over in a fixed order, so no two are alike.
 impl Explored for AtomicCommit {
+    const NOT_EXPLORED: &'static [u8] =
+        &[Invariant::Visibility.index(), Invariant::NonBlocking.index()];
+
     fn is_inert(message: &Message, ends: &Ends<AtomicCommit>) -> bool {
         match (ends.to, message) {
             // Voting on a transaction never starts again, not even after a crash.

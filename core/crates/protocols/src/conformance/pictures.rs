@@ -7,7 +7,7 @@ use happens_before::explore::random_text_of;
 use happens_before::picture::{Shape, Size, Stage};
 use happens_before::protocols::Folder;
 use happens_before::rng::Rng;
-use happens_before::run::{PLAY_US, Run};
+use happens_before::run::Run;
 use std::string::{String, ToString};
 use std::vec::Vec;
 use std::{format, println};
@@ -22,7 +22,7 @@ pub(super) fn figures_are_complete_at_every_caption(folder: &Folder) {
     let mut problems = Vec::new();
     for (entry, _) in scenarios(folder) {
         let mut run = Run::new(entry.text).expect("a scenario of the catalogue");
-        run.seek(run.end_us().unwrap_or(PLAY_US));
+        run.seek(run.length_us());
         let points = run.caption_points();
         let mut times_us: Vec<u64> = run.beats().0.iter().map(|caption| caption.time).collect();
         times_us.dedup();
@@ -52,7 +52,7 @@ pub(super) fn diagrams_depend_only_on_the_instant(folder: &Folder) {
         let bugs: Vec<String> = all.filter(|_| rng.percent(30)).collect();
         let text = random_text_of(folder.declaration.name, seed, &bugs);
         let mut run = Run::new(&text).expect("a valid scenario");
-        let end_us = run.end_us().unwrap_or(PLAY_US);
+        let end_us = run.length_us();
         let mut instants_us =
             [0, 1, 2, 3].map(|key| between(draw(seed, Purpose::Generate, &[key]), 0, end_us));
         instants_us.sort_unstable();

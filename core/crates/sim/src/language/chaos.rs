@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
 /// When the faults stop if the scenario has neither `until` nor `end`.
-const DEFAULT_UNTIL_US: u64 = 60_000_000;
+pub(super) const DEFAULT_UNTIL_US: u64 = 60_000_000;
 /// What counts as the latency of a design, whose timeouts are far longer than its network takes.
 const DESIGN_UNIT_US: u64 = 100_000;
 /// A `chaos` line stops adding faults once it has generated this many actions.

@@ -57,6 +57,7 @@ mod directive;
 mod draft;
 mod edit;
 mod hints;
+mod length;
 pub(crate) mod lex;
 mod limits;
 mod model;
@@ -108,6 +109,7 @@ pub use draft::Draft;
 pub use edit::{
     comment_out, freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed,
 };
+pub use length::PLAY_US;
 pub use lex::LINE_BYTES_MAX;
 #[doc(hidden)]
 pub use lex::token_ranges;

@@ -21,6 +21,10 @@ pub type CommandOf<P> = <MachineOf<P> as Machine>::Command;
 
 /// What the model checker needs from a protocol, in addition to [`Protocol`].
 pub trait Explored: Protocol<Process: Clone + Hash, Check: Hash> + Sized {
+    /// The checks that no search can violate, because they need a client's read or the passing of
+    /// time. The search reports them as not judged, as it does a check of linearizability.
+    const NOT_EXPLORED: &'static [u8] = &[];
+
     /// The servers that are symmetric, which means that they differ only in their ids. No rule may
     /// compare these ids or depend on their order, and whatever a process stores for each of them
     /// must be in a `PerNode` or a set. By default there are none.

@@ -9,7 +9,7 @@ mod search;
 mod steady;
 
 use super::goals::{self, Goal, NO_OVERSELLING, Varied};
-use super::report::{Conclusion, Found, Report, Table, list, listing, quoted};
+use super::report::{Found, Report, Table, list, listing, quoted};
 use super::source::{Source, load_setting, request_rate};
 use super::trial::{Examined, Focus, Job, Observation};
 use super::verdicts::{self, GoalVerdict, Status};
@@ -379,9 +379,9 @@ impl Question for Capacity {
                 .chain(search.failed)
                 .all(|it| levels[&it].unsettled.is_none()),
         };
-        report.status = own.conclusion();
+        report.claims = own.claims();
         if violated != search.failed || !findings.is_steady {
-            report.status = report.status.max(Conclusion::Unknown);
+            report.claims.doubt("the search has not found a steady load that is too high");
         }
         report.headline = self.headline(search, &findings);
         if !findings.is_steady {
@@ -390,9 +390,9 @@ impl Question for Capacity {
                 .insert_str(0, "No steady state was reached, so this is only a rough answer. ");
         }
         report.details = self.details(search, &levels);
-        if let Some((level, _, GoalVerdict { goal, detail, .. })) = wrong_data {
+        if let Some((level, _, verdict @ GoalVerdict { goal, detail, .. })) = wrong_data {
             let load = self.load_text(level);
-            report.status = Conclusion::Violated;
+            report.claims.merge(verdict.claim().into());
             report.details.push(format!(
                 "“{goal}” is violated at {load}, and less load may only make that rarer. {detail}"
             ));

@@ -60,7 +60,7 @@ impl Comparison {
         for goal in distinct(both.iter().flat_map(|seen| &seen.goals).map(|it| &*it.goal)) {
             let [first, second] = both.map(|seen| {
                 let verdict = seen.goals.iter().find(|it| it.goal == goal);
-                verdict.map_or("does not apply".into(), |it| it.status.cell())
+                verdict.map_or("does not apply".into(), GoalVerdict::cell)
             });
             table.add([goal.into(), first, second], None);
         }
@@ -118,7 +118,7 @@ impl Question for Comparison {
         let (mut runs, mut designs) = (Table::new("Runs", &["Design", "Why"]), Vec::new());
         for (run, name) in (0..).zip(&self.names) {
             let Some(seen) = results.get(&run) else { continue };
-            report.status = report.status.max(seen.conclusion());
+            report.claims.merge(seen.claims());
             report
                 .details
                 .extend(seen.cut_short.iter().map(|why| format!("The run of {name} {why}.")));

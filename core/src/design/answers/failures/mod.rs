@@ -9,13 +9,14 @@ pub(super) use effect::{Effect, Recovery};
 
 use super::gauge::{Cover, Gauge};
 use super::goals::{self, Goal, Varied};
-use super::report::{Cell, Conclusion, Found, Report, Table, list, listing};
+use super::report::{Cell, Found, Report, Table, list, listing};
 use super::trial::{Focus, Job, Observation};
 use super::verdicts::{self, GoalVerdict, Status};
 use super::{Question, Results, RunId, SECOND_US, Source, Stage};
 use crate::design::{DATA_CHECKS, Design, Metric, Subject};
 use crate::diagram::duration_text;
 use crate::language::{Draft, Span};
+use crate::run::{Claim, ClaimKind, Conclusion};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -233,7 +234,7 @@ impl Question for Failures {
 
         // No design survives the loss of every instance of a part that it needs, so that fails a
         // design only if it harms the data.
-        let conclusion = |it: &Effect| match results[&it.run].conclusion() {
+        let conclusion = |it: &Effect| match results[&it.run].claims().conclusion() {
             _ if it.is_single_point_of_failure || it.breaks_data() => Conclusion::Violated,
             Conclusion::Violated if self.faults[it.run as usize - 1].is_single => {
                 Conclusion::Violated
@@ -244,7 +245,11 @@ impl Question for Failures {
             }
             _ => Conclusion::Holds,
         };
-        report.status = effects.iter().map(conclusion).fold(baseline.conclusion(), Ord::max);
+        report.claims = baseline.claims();
+        report.claims.extend(effects.iter().map(|it| {
+            let claim = Claim::new(ClaimKind::Check, &it.fault, conclusion(it).into());
+            claim.because("the run does not show whether the design recovers from it")
+        }));
 
         let columns = ["Fault", "Availability", "p99", "Back to normal", "Goals"];
         let mut table = Table::new("Faults, with the most serious first", &columns);
@@ -271,9 +276,9 @@ impl Question for Failures {
             not_exercised: probe.map(|it| self.not_exercised(it)).unwrap_or_default(),
         };
         if !found.requests_not_judged.is_empty() {
-            report.status = report.status.max(Conclusion::Unknown);
+            report.claims.doubt("some types of request were not judged");
         }
-        report.headline = self.headline(&found, baseline.conclusion());
+        report.headline = self.headline(&found, baseline.claims().conclusion());
         report.details = details(baseline, &found);
         report.findings.0 = Found::Failures(found);
         report

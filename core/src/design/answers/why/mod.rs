@@ -132,7 +132,7 @@ impl Why {
             let goals = goals::choose(&[source], Varied::Design, &mut notes);
             text.extend(goals.iter().flat_map(|goal| ["\n", &goal.line]));
         }
-        let source = Source::new(&text).unwrap_or_else(|_| source.clone());
+        let source = Source::covering(&text, source.end_us).unwrap_or_else(|_| source.clone());
         let worst = Focus::MissedFrom(source.warm_up_us().unwrap_or(0));
         let focus = period_us.map_or(worst, |(from, to)| Focus::Between(from, to));
         Why {
@@ -186,7 +186,7 @@ impl Why {
     pub fn describe(&self, case: &Case) -> Report {
         let (seen, mut causes) = (case.own, Vec::new());
         let mut report =
-            Report { notes: self.notes.clone(), status: seen.conclusion(), ..Report::default() };
+            Report { notes: self.notes.clone(), claims: seen.claims(), ..Report::default() };
         let is_chosen = self.has_period();
         let shows_focus = is_chosen || seen.focus.is_trouble;
         let examined = if shows_focus { &seen.focus } else { &seen.whole };
@@ -361,7 +361,7 @@ impl Why {
     fn measurements(&self, seen: &Observation, shows_focus: bool) -> Vec<Table> {
         let mut goals = Table::new("Goals", &["Goal", "Verdict", "Evidence"]);
         for it in &seen.goals {
-            goals.add([(&it.goal).into(), it.status.cell(), (&it.detail).into()], None);
+            goals.add([(&it.goal).into(), it.cell(), (&it.detail).into()], None);
         }
         let mut tables = vec![goals];
         if shows_focus {
@@ -417,7 +417,7 @@ impl Question for Why {
         if run == OWN {
             return Some(Job {
                 gauges: self.gauges.all.clone(),
-                ..Job::new("run", &self.source.text, self.focus)
+                ..Job::new("run", &self.source.played, self.focus)
             });
         }
         let (case, experiment) = (self.case(results)?, run % (1 << SEED_SHIFT));

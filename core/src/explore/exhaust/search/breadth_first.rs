@@ -4,6 +4,7 @@ use super::checks::CheckResult;
 use super::transitions::Change;
 use super::{State, StateSpace, Transition};
 use crate::check::Violation;
+use crate::declare::CheckKind;
 use crate::explore::exhaust::{Count, Counterexample, Explored, Outcome, Search, counterexample};
 use alloc::vec::Vec;
 
@@ -99,6 +100,11 @@ impl<P: Explored> StateSpace<P> {
 }
 
 impl<P: Explored> Search for StateSpace<P> {
+    fn can_judge(&self, check: u8) -> bool {
+        let kind = P::DECLARATION.checks[usize::from(check)].kind();
+        kind != CheckKind::Linearizability && !P::NOT_EXPLORED.contains(&check)
+    }
+
     fn advance(&mut self, states: u64) {
         let (mut state, mut to, mut transitions) = (State::default(), State::default(), Vec::new());
         let servers = usize::from(self.environment.servers);

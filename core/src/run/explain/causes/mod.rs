@@ -20,9 +20,9 @@ use crate::check::Violation;
 use crate::diagram::{CauseStep, Causes};
 use crate::language::{Scenario, shorten};
 use crate::process::NodeId;
+use crate::run::Run;
 use crate::run::narration::Phrases;
 use crate::run::play::build;
-use crate::run::{PLAY_US, Run};
 use crate::world::EventId;
 use crate::world::jobs::Designs;
 use alloc::format;
@@ -234,8 +234,10 @@ impl Run {
             return Need::Untested;
         }
         *steps -= 1;
-        let until_us = scenario.end_us().unwrap_or(PLAY_US.max(2 * violation.time_us));
+        // Without an `end`, the run may have been watched past its length.
+        let until_us = self.end_us().unwrap_or(self.length_us().max(2 * violation.time_us));
         let mut world = build::world_of(scenario, &self.protocol.registered);
+        world.set_end(build::final_judgement_us(&self.scenario, self.protocol.declaration));
         let recurs = loop {
             if let Some(other) = world.violations().iter().find(|it| it.check == violation.check) {
                 let has_same_keys = world.evidence(other).keys == self.evidence(violation).keys;

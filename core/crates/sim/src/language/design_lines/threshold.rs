@@ -22,6 +22,13 @@ impl Property {
         written.resolve(design).ok()
     }
 
+    /// When the period of a threshold ends, in µs, if it names one.
+    pub(in crate::language) fn period_end_us(&self) -> Option<u64> {
+        let Property::Threshold(written) = self else { return None };
+        let Period::Between(_, to_us) = written.rest.period else { return None };
+        Some(to_us)
+    }
+
     /// The same property, but a threshold for a period applies to the whole run.
     pub fn for_whole_run(&self) -> Property {
         let mut property = self.clone();

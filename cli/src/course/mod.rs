@@ -1,0 +1,3 @@
+//! The subcommands for those who teach with the course.
+
+pub mod grade;

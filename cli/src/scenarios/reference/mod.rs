@@ -1,0 +1,148 @@
+//! `reference [PROTOCOL]`: documents the scenario language from the tables that the parser and the
+//! protocols themselves use. It prints the reference, updates the tables in a document, or writes a
+//! page for each protocol.
+
+mod about;
+mod design;
+mod language;
+mod protocol;
+mod table;
+
+use crate::shared::file::Limit;
+use crate::shared::input;
+use crate::shared::output::{out, out_line, print_json, warn_ignored};
+use crate::shared::status::Status;
+use happens_before::declare::Declaration;
+use happens_before::language::resolve_protocol;
+use happens_before::run::former_check_name;
+use happens_before_maelstrom::{DECLARATIONS, VOCABULARIES};
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+/// The arguments of `reference`.
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// The protocol to describe. Without one, the scenario language is described.
+    #[arg(conflicts_with_all = ["update", "pages"])]
+    protocol: Option<String>,
+    /// Update the language tables in these Markdown files, between the markers <!-- table: NAME -->
+    /// and <!-- end -->.
+    #[arg(long, value_name = "FILE", num_args = 1..)]
+    update: Vec<PathBuf>,
+    /// Only list the files whose tables are out of date, and exit with 1 if there are any.
+    #[arg(long, requires = "update")]
+    check: bool,
+    /// Write one Markdown page per protocol into this folder, with its scenarios as fenced blocks.
+    #[arg(long, value_name = "FOLDER", conflicts_with = "update")]
+    pages: Option<PathBuf>,
+    /// List the protocols.
+    #[arg(long, conflicts_with_all = ["protocol", "update", "pages", "json"])]
+    list: bool,
+    /// Print the result as JSON.
+    #[arg(long, conflicts_with_all = ["update", "pages"])]
+    json: bool,
+}
+
+/// A protocol as JSON.
+#[derive(Serialize)]
+struct Json {
+    #[serde(flatten)]
+    declaration: &'static Declaration,
+    /// The former name of each renamed check, by its current name.
+    former_names: BTreeMap<&'static str, &'static str>,
+}
+
+impl Json {
+    fn of(declaration: &'static Declaration) -> Json {
+        let names = declaration.checks.iter().map(|check| check.plain);
+        let former_names =
+            names.filter_map(|name| Some((name, former_check_name(name)?))).collect();
+        Json { declaration, former_names }
+    }
+}
+
+/// Prints the reference, or writes it to the requested files.
+pub fn run(arguments: &Arguments) -> Status {
+    // Clap does not enforce `requires` when the required argument conflicts with a given one.
+    if arguments.check && arguments.update.is_empty() {
+        warn_ignored("--check", "it applies only to --update");
+    }
+    if let Some(folder) = &arguments.pages {
+        return pages(folder);
+    }
+    if !arguments.update.is_empty() {
+        let files = arguments.update.iter();
+        return files.map(|file| update(file, arguments.check)).max().unwrap_or(Status::Done);
+    }
+    if arguments.list {
+        DECLARATIONS.iter().for_each(|it| out_line!("{:<20}{}", it.name, it.title));
+        return Status::Done;
+    }
+    let Some(name) = &arguments.protocol else {
+        if arguments.json {
+            print_json(&language::data());
+        } else {
+            out!("{}", language::page());
+        }
+        return Status::Done;
+    };
+    let Some(declaration) = resolve_protocol(name, VOCABULARIES).map(|(it, _)| it.declaration)
+    else {
+        input::complain_of_protocol(name);
+        return Status::Unreadable;
+    };
+    if arguments.json {
+        print_json(&Json::of(declaration));
+    } else {
+        out!("{}", protocol::page(declaration, false));
+    }
+    Status::Done
+}
+
+/// Updates the language tables in a file. With `check`, only reports whether they are out of date.
+fn update(file: &Path, check: bool) -> Status {
+    let Some(source) = input::open(file, Limit::MARKDOWN) else { return Status::Unreadable };
+    let text = source.text();
+    let fresh = match table::replaced(&text, language::named) {
+        Ok(fresh) => fresh,
+        Err(why) => {
+            eprintln!("error: {}:{why}", file.display());
+            return Status::Unreadable;
+        }
+    };
+    if fresh == text {
+        return Status::Done;
+    }
+    if check {
+        out_line!("{}", file.display());
+        eprintln!("its tables are out of date; run this command without --check to update them");
+        return Status::Violated;
+    }
+    input::rewrite(&source, &fresh)
+}
+
+fn written(file: &Path, text: &str) -> Status {
+    match std::fs::write(file, text) {
+        Ok(()) => Status::Done,
+        Err(error) => {
+            eprintln!("error: cannot write {}: {error}", file.display());
+            Status::Unreadable
+        }
+    }
+}
+
+/// Writes a page for each protocol, such as `raft.md`, and an `index.md` that lists them.
+fn pages(folder: &Path) -> Status {
+    if let Err(error) = std::fs::create_dir_all(folder) {
+        eprintln!("error: cannot write {}: {error}", folder.display());
+        return Status::Unreadable;
+    }
+    let page = |declaration: &&'static Declaration| {
+        let file = folder.join(format!("{}.md", declaration.name));
+        written(&file, &protocol::page(declaration, true))
+    };
+    let index = written(&folder.join("index.md"), &about::index());
+    let built_in = DECLARATIONS.iter().filter(|it| !it.has_guests());
+    built_in.map(page).max().unwrap_or(Status::Done).max(index)
+}
