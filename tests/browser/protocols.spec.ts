@@ -76,6 +76,22 @@ test("a partition's cost is shown for each protocol and side", async ({ page }) 
   expect(Number(counts[1]) + Number(counts[4])).toBeGreaterThan(0);
 });
 
+test("Compare judges a line that fails late, and names those that it leaves out", async ({
+  page,
+}) => {
+  const text =
+    "protocol primary-backup\nclient c1 every 1s put x\nat 12s crash n1\nnever n1 status down\nexpect leader\n# compare: raft\n";
+  await openPage(page);
+  await player(page).evaluate((element: Player, own) => void (element.scenario = own), text);
+  await expect(page.getByRole("button", { name: "Primary-backup", exact: true })).toBeVisible();
+  await chooseFromMore(page, "Compare");
+  const dialog = page.getByRole("dialog", { name: "Compare" });
+  const verdicts = dialog.getByRole("row", { name: /^Checks/ }).getByRole("cell");
+  await expect(verdicts).toHaveText([/1 violated/, /1 violated/]);
+  await dialog.getByText("Lines of the scenario that are not judged").click();
+  await expect(dialog.getByText("“expect leader”")).toBeVisible();
+});
+
 test("Compare starts with the protocols that the scenario names @long", async ({ page }) => {
   const text =
     "protocol dynamo\nnodes 3\nclient c1 every 200ms put x or get x\nat 500ms partition n1 c1 | n2 n3\nend 1s\n# compare: raft abd\n";

@@ -92,6 +92,12 @@ export function doWithoutSmallEngine(): void {
 export const withEnd = (text: string, endUs: number): string =>
   exportsOf(buildFor(text)).Engine.with_end(text, endUs);
 
+/** The engine that can read both scenarios. Their builds must have been loaded. */
+export function engineForBoth(text: string, other: string): EngineClass {
+  const own = buildFor(text);
+  return exportsOf(own === "happens_before" ? buildFor(other) : own).Engine;
+}
+
 /** Whether a scenario's nodes run the user's own program. */
 export const runsProgram = (text: string): boolean => buildFor(text) === "nodes_engine";
 

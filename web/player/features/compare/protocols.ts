@@ -12,7 +12,7 @@ import {
   loadEngine,
   Refused,
 } from "../../../engine/engine.js";
-import { withEnd } from "../../../engine/builds.js";
+import { engineForBoth, withEnd } from "../../../engine/builds.js";
 import { clockText } from "../../../shared/format.js";
 import type {
   CheckView,
@@ -150,7 +150,8 @@ export class Protocols {
     const hasEngine = await loadEngine(text).then(Boolean, () => false);
     if (!hasEngine) this.#deps.toast.show(texts.protocolNotFetched);
     if (this.#stopped || !hasEngine) return [];
-    const engine = guarded(() => new Simulator(withEnd(text, this.#untilUs)));
+    const original = this.#deps.run.session?.text ?? text;
+    const engine = guarded(() => new (engineForBoth(text, original))(withEnd(text, this.#untilUs)));
     while (!guarded(() => engine.advance_within(this.#untilUs, SLICE_MS))) {
       await nextTask();
       if (this.#stopped) {
@@ -166,7 +167,7 @@ export class Protocols {
         counts: engine.counts(),
         measured: engine.measurements(false),
         checks: engine.checks(),
-        claims: engine.claims_in_comparison(this.#deps.run.session?.text ?? text),
+        claims: engine.claims_in_comparison(original),
         partition: engine.partition_report(),
       });
       const used = engine.operations().map(({ request }) => request.split(" ", 1)[0] ?? "");
