@@ -296,6 +296,29 @@ fn a_search_for_one_check_does_not_pass_unless_it_has_judged_that_check() {
 }
 
 #[test]
+fn a_line_with_nothing_to_examine_is_named_and_leaves_a_question_about_a_design_open() {
+    let idle = "protocol raft\nalways linearizable\nend 1s\n";
+    let (code, output) = call("compare FILE --protocols raft", idle);
+    assert!(code == 0 && output.contains("not judged: “always linearizable”"), "{output}");
+    let no_sales = "protocol system\npart users users\npart app service\nrequest users buy -> app\n\
+                    expect nothing is sold twice\nend 3s\n";
+    let (code, output) = call("design why FILE", no_sales);
+    assert!(code == 2 && output.starts_with("“Nothing is sold twice” has no verdict."), "{output}");
+}
+
+#[test]
+fn no_write_counts_as_kept_or_lost_until_the_partition_heals() {
+    let cut_off = "protocol primary-backup\nset mode async\nclient c1 at n1\n\
+                   at 1s partition n1 c1 | n2 n3\nat 1100ms c1 put x 2\nend 5s\n";
+    for (more, lost) in [("", "-"), ("at 3s heal\n", "1")] {
+        let (_, output) =
+            call("compare FILE --protocols primary-backup", &format!("{cut_off}{more}"));
+        let cell = output.lines().find_map(|line| line.strip_prefix("  lost writes"));
+        assert_eq!(cell.map(str::trim), Some(lost), "{output}");
+    }
+}
+
+#[test]
 fn a_subcommand_that_only_prints_succeeds_although_the_scenario_fails() {
     let failing = cases().into_iter().find(|it| it.is_design && it.truth == Truth::False).unwrap();
     for words in PRINTERS.into_iter().filter(|it| it.contains("FILE")) {

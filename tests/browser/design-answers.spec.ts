@@ -64,7 +64,7 @@ test("without an end, a goal has its verdict so far, and Why covers a late crash
   await page.getByRole("button", { name: /^Crash app/ }).click();
   await player(page).evaluate((element: Player) => (element.time = 16_000_000));
   await expect(goal).toHaveAccessibleName("not met so far");
-  await chooseFromMore(page, "Find the bottleneck");
+  await page.getByRole("button", { name: "Why?", exact: true }).dblclick();
   await expect(headline(page)).toContainText("crash");
 });
 

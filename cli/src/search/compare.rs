@@ -5,7 +5,7 @@ use crate::search::partition;
 use crate::search::seeds::{Seeds, seeds, warn_of_unsettled_action};
 use crate::shared::errors;
 use crate::shared::input;
-use crate::shared::output::{counted, out, print_json};
+use crate::shared::output::{counted, note, out, print_json};
 use crate::shared::play;
 use crate::shared::protocol_names;
 use crate::shared::status::{Judged, Status};
@@ -15,7 +15,7 @@ use happens_before::design::answers::Source;
 use happens_before::explore::{Column, Comparison};
 use happens_before::language::{Action, Kind, Scenario};
 use happens_before::protocols::{DECLARATIONS, Registered, find};
-use happens_before::run::{Claims, Conclusion, Counts, Run};
+use happens_before::run::{ClaimKind, ClaimStatus, Claims, Conclusion, Counts, Run};
 use happens_before::world::Limit;
 use serde::Serialize;
 use std::fmt::Write;
@@ -136,6 +136,10 @@ pub fn run(arguments: &Arguments) -> Judged {
     } else {
         let costs = table(&columns, &without_operations);
         out!("{costs}{}", partition::table(&partition, &without_operations));
+    }
+    let lines: Claims = claims.iter().filter(|it| it.kind != ClaimKind::Check).cloned().collect();
+    for clause in lines.clauses(ClaimStatus::NotJudged) {
+        note(&format!("not judged: {clause}"));
     }
     Ok(claims)
 }

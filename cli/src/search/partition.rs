@@ -47,7 +47,10 @@ pub fn table(reports: &[Report], idle: &[String]) -> String {
         of_side(&format!("side {}", place + 1), |side| side.servers.clone());
         of_side("  requests answered", |side| format!("{} of {}", side.answered, side.requests));
         of_side("  stale reads", |side| side.stale_reads.to_string());
-        of_side("  lost writes", |side| side.lost_writes.to_string());
+        row("  lost writes", &|report| {
+            let side = report.sides.get(place).filter(|_| report.is_healed);
+            side.map(|side| side.lost_writes.to_string())
+        });
     }
     row("time to converge after healing", &|report| report.converged_us.map(duration_text));
     out

@@ -4,7 +4,7 @@
 use super::check_counts::is_about_a_check;
 use crate::language::{Diagnostic, Kind, Property, Scenario, set_seed};
 use crate::protocols::Registered;
-use crate::run::{Claim, Claims, Conclusion, Counts, Run, Verdict};
+use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Counts, Run, Verdict};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -125,6 +125,14 @@ impl Run {
         };
         let verdicts: Vec<Verdict> = self.verdicts().into_iter().filter(is_judged).collect();
         let mut claims = self.claims_of(&verdicts);
+        // A line that demands a check is listed too, so that a report can say if it was not judged.
+        for verdict in verdicts.iter().filter(|it| it.line > 0 && !it.formal.is_empty()) {
+            let line = self.parsed().statements[verdict.line as usize - 1].kind.to_string();
+            let claim = Claim::of_verdict(verdict, true);
+            if claim.status <= ClaimStatus::Holds {
+                claims.push(Claim { kind: ClaimKind::of_line(&line), name: line, ..claim });
+            }
+        }
         for (_, line) in original.lines() {
             let is_kept = self.parsed().lines().any(|(_, own)| own == line);
             let reason = match line {
@@ -133,7 +141,7 @@ impl Run {
                 Kind::Always(_) | Kind::Never(_) => {
                     alloc::format!("it has no meaning under {}", self.declaration().title)
                 }
-                _ => "it is written for one protocol's run".to_string(),
+                _ => "an `expect` line need not hold under every protocol".to_string(),
             };
             claims.extend(Claim::skipped(line, &reason));
         }

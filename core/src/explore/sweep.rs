@@ -272,7 +272,7 @@ pub fn skipped_by_sweep(
     }
     let is_covered =
         |line: &Kind| (0..declaration.checks.len()).any(|it| is_about(line, it) && is_promised(it));
-    let why = "an expectation is written for one seed";
+    let why = "an `expect` line need not hold with every seed";
     claims.skip_lines(scenario, why, |line| !expects && is_ignored(line) && !is_covered(line));
     claims.skip_lines(scenario, "", |line| matches!(line, Kind::Goal(_)));
     claims.skip_goals();

@@ -128,8 +128,9 @@ export class Dialogs {
         event.preventDefault();
         this.close();
       }}
-      @click=${(event: Event) => {
-        if (event.target === event.currentTarget) this.close();
+      @click=${(event: MouseEvent) => {
+        // The second click of a double click on the button that opened it lands on the backdrop.
+        if (event.target === event.currentTarget && event.detail < 2) this.close();
       }}
     >
       <div class="dialog-body">

@@ -15,7 +15,7 @@ export const protocolsHelp = (end: string) =>
 export const whatIsNotCompared = "Lines of the scenario that are not judged here";
 export const duringThePartition = "During the partition";
 export const partitionTableHelp =
-  "No protocol can guarantee both an answer on each side and no stale value, although one run may be lucky. The time to converge starts when the partition heals, with the clients stopped. A dash means that the replicas still differ.";
+  "No protocol can guarantee both an answer on each side and no stale value, although one run may be lucky. The time to converge starts when the partition heals, with the clients stopped. A dash means that the partition has not healed, or that the replicas still differ.";
 export const sideWith = (servers: string) => `Side with ${servers || "no server"}`;
 export const sideColumns = ["Answered", "Stale reads", "Lost writes"];
 export const timeToConverge = "Time to converge";

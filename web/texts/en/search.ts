@@ -25,6 +25,8 @@ export const seedsWithoutAVerdict = (seeds: number) =>
   `${counted(seeds, "seed", "seeds")} reached a limit or left a check undecided, so a violation may have been missed.`;
 export const notJudgedWithAnySeed = (names: readonly string[]) =>
   `The search has not judged ${names.map((name) => `“${name}”`).join(", ")}.`;
+export const searchSkipsLines =
+  "It judges the protocol's checks, but not the scenario's own lines.";
 export const makingItSmaller = "Shrinking the scenario…";
 export const openShrunkRun = "Open the shrunk scenario";
 export const smallEnough = "Stop shrinking";

@@ -42,7 +42,7 @@ pub use source::Source;
 pub use stage::Stage;
 pub use trial::{Job, Observation, Trial};
 
-use crate::run::ClaimStatus;
+use crate::run::{Claim, ClaimStatus};
 use alloc::boxed::Box;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -157,6 +157,14 @@ impl Inquiry {
             report.claims.doubt("some runs have not been played");
         }
         report.status = report.claims.conclusion();
+        let is_open = |it: &&Claim| it.conclusion() == Conclusion::Unknown;
+        if let Some(open) = report.claims.iter().find(is_open)
+            && report.status == Conclusion::Unknown
+            && !report.partial
+            && !report.headline.contains(&open.name)
+        {
+            report.headline = alloc::format!("“{}” has no verdict. {}", open.name, report.headline);
+        }
         let open =
             [ClaimStatus::Unknown, ClaimStatus::NotJudged].map(|it| report.claims.clauses(it));
         let open = open.concat().into_iter().filter(|_| !report.partial);

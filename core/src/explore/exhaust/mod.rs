@@ -250,7 +250,7 @@ pub fn begin(
     if let Some(check) = wanted.filter(|check| !search.can_judge(*check)) {
         let name = protocol.declaration.checks[usize::from(check)].plain;
         let why = format!(
-            "“{name}” cannot be judged, because {}. Search a range of seeds instead.",
+            "“{name}” cannot be judged, because {}. Search a range of seeds instead, as with --seeds 0..1000.",
             claims::NO_CLIENTS
         );
         return Err(SearchError::Unfit(Unsupported(why)));

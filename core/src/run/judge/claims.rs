@@ -236,6 +236,12 @@ impl Claims {
         self.extend(lines.filter_map(|(_, line)| Claim::skipped(line, reason)));
     }
 
+    /// Makes every claim the question, except those that are skipped.
+    pub fn ask_about_all(&mut self) {
+        let looked_at = self.claims.iter_mut().filter(|it| it.status != ClaimStatus::Skipped);
+        looked_at.for_each(|claim| claim.is_asked = true);
+    }
+
     /// Skips the goals, for a tool that plays other runs than the one that they were written for.
     pub fn skip_goals(&mut self) {
         for goal in self.claims.iter_mut().filter(|claim| claim.kind == ClaimKind::Goal) {

@@ -21,6 +21,8 @@ use alloc::vec::Vec;
 pub struct PartitionReport {
     /// The sides that have clients.
     pub sides: Vec<Side>,
+    /// Whether the partition has healed. Until then, no write counts as lost.
+    pub is_healed: bool,
     /// How long after healing the replicas stop changing and agree, if the clients stop at that
     /// moment. None if the partition lasts or they still differ at the cursor.
     pub converged_us: Option<u64>,
@@ -145,7 +147,12 @@ impl Run {
         };
         let sides: Vec<Side> = (1..=*group_of.iter().max()?).filter_map(side).collect();
         let converged_us = settled.and_then(|it| it.converged_us);
-        (!sides.is_empty()).then_some(PartitionReport { sides, converged_us, latency_us })
+        (!sides.is_empty()).then_some(PartitionReport {
+            sides,
+            is_healed,
+            converged_us,
+            latency_us,
+        })
     }
 
     /// The same run from its start, except that all clients stop at this time.

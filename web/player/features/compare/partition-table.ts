@@ -3,7 +3,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { PartitionReport, Side } from "../../../engine/interface.js";
+import type { PartitionReport } from "../../../engine/interface.js";
 import { millisecondsText } from "../../../shared/quantities.js";
 
 export interface Partitioned {
@@ -13,11 +13,12 @@ export interface Partitioned {
 
 const time = (us: number | undefined): string => (us === undefined ? "–" : millisecondsText(us));
 
-function sideCells(side: Side | undefined): TemplateResult {
+function sideCells(report: PartitionReport | undefined, place: number): TemplateResult {
+  const side = report?.sides[place];
   const share = side?.requests ? `${Math.round((100 * side.answered) / side.requests)}%` : "–";
   return html`<td>${share}</td>
     <td>${side?.stale_reads ?? "–"}</td>
-    <td>${side?.lost_writes ?? "–"}</td>`;
+    <td>${side && report?.is_healed ? side.lost_writes : "–"}</td>`;
 }
 
 /** The first run decides which sides there are. Without a partition there is no table. */
@@ -27,7 +28,7 @@ export function partitionTable(runs: readonly Partitioned[]): TemplateResult | t
   const row = ({ title, partition }: Partitioned): TemplateResult =>
     html`<tr>
       <th scope="row">${title}</th>
-      ${sides.map((_, place) => sideCells(partition?.sides[place]))}
+      ${sides.map((_, place) => sideCells(partition, place))}
       <td>${time(partition?.converged_us)}</td>
       <td>${time(partition?.latency_us)}</td>
     </tr>`;

@@ -12,7 +12,11 @@ export interface Answer {
   /** The first seed that violates a check, if a search request found one. */
   readonly seed?: number;
   /** Otherwise, what all of this explorer's seeds have left open. */
-  readonly open?: { readonly notJudged: readonly string[]; readonly unknownSeeds: number };
+  readonly open?: {
+    readonly notJudged: readonly string[];
+    readonly skipsLines: boolean;
+    readonly unknownSeeds: number;
+  };
   /** The progress of shrinking, and the smallest scenario so far. */
   readonly shrunk?: { readonly progress: ShrinkProgress; readonly text: string };
   readonly check?: string;
@@ -22,8 +26,10 @@ export function answer(explorer: Explorer, request: Request): Answer {
   if (request.kind === "search") {
     const seed = explorer.search(request.from, request.count);
     if (!Number.isNaN(seed)) return { seed };
-    const notJudged = explorer.claims().not_judged;
-    return { open: { notJudged, unknownSeeds: explorer.unknown_seeds() } };
+    const { not_judged: notJudged, skipped } = explorer.claims();
+    return {
+      open: { notJudged, skipsLines: skipped.length > 0, unknownSeeds: explorer.unknown_seeds() },
+    };
   }
   if (request.kind === "begin") {
     explorer.begin(request.seed);

@@ -224,9 +224,10 @@ export class Exploration {
   #openTemplate(): TemplateResult {
     const all = [...this.#open.values()];
     const names = all[0]?.notJudged.filter((it) => all.every((own) => own.notJudged.includes(it)));
+    const why = all[0]?.skipsLines ? texts.searchSkipsLines : "";
     const unknown = all.reduce((sum, { unknownSeeds }) => sum + unknownSeeds, 0);
     return html`${unknown > 0 ? html`<p>${texts.seedsWithoutAVerdict(unknown)}</p>` : nothing}
-    ${names?.length ? html`<p class="dim">${texts.notJudgedWithAnySeed(names)}</p>` : nothing}`;
+    ${names?.length ? html`<p class="dim">${texts.notJudgedWithAnySeed(names)} ${why}</p>` : nothing}`;
   }
 
   #poolText(): string {

@@ -187,6 +187,8 @@ impl Why {
         let (seen, mut causes) = (case.own, Vec::new());
         let mut report =
             Report { notes: self.notes.clone(), claims: seen.claims(), ..Report::default() };
+        // This is the run that the goals were written for, so the question is about each of them.
+        report.claims.ask_about_all();
         let is_chosen = self.has_period();
         let shows_focus = is_chosen || seen.focus.is_trouble;
         let examined = if shows_focus { &seen.focus } else { &seen.whole };
