@@ -4,7 +4,7 @@
 use super::generate::Design;
 use super::why::{Grade, count};
 use super::{findings, plant, played, source};
-use crate::test_seeds::{fixed_seeds, nightly_share, test_runs};
+use crate::test_seeds::{fixed_seeds, test_runs};
 use happens_before::design::answers::Inquiry;
 use happens_before::design::{self, Metric, PartKind, Period, Setting, Subject, Unit};
 use happens_before::language::Draft;
@@ -289,13 +289,12 @@ fn mistaken_safeguards_are_named() {
     }
 }
 
-/// `bench/SCORES.md` has the figures of three rounds. Each round tries every setting.
+/// `bench/SCORES.md` has the figures of these seeds.
 #[test]
 #[ignore = "long"]
 fn most_mistaken_settings_are_named() {
-    let rounds = 3u64.div_ceil(nightly_share());
-    let grades = measure(fixed_seeds(20_000..20_000 + rounds * Setting::ALL.len() as u64));
+    let grades = measure(fixed_seeds(20_000..20_000 + 3 * Setting::ALL.len() as u64));
     let all: usize = grades.values().sum();
-    assert!(all >= 27 * rounds as usize && 100 * grades[&Grade::Right] >= 70 * all, "{grades:?}");
+    assert!(all >= 80 && 100 * grades[&Grade::Right] >= 70 * all, "{grades:?}");
     assert!(!grades.contains_key(&Grade::Wrong), "{grades:?}");
 }
