@@ -1,5 +1,5 @@
 // Plays every scenario of the protocols in WebAssembly. The digests are pinned in the scenario files,
-// where the native command checks them too.
+// where the native command checks them too. It also draws a few of their figures.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { loadBuild } from "../../scripts/lib/builds.mjs";
@@ -81,4 +81,18 @@ test("the full engine gives the small engine's scenarios their digests too", asy
     expect(engine.digest(), name).toBe(PINNED_DIGESTS.get(name));
     engine.free();
   }
+});
+
+test.each([
+  ["leader-dies", ["n1", "leader", "Logs", "committed"]],
+  ["town", ["susceptible", "infective"]],
+  ["bank-transfer", ["versions", "x", "y"]],
+  ["chord-lookup", ["identifier", "owner"]],
+])("the figure of %s has its labels", (name, labels) => {
+  const engine = new Engine(CATALOGUE.find((it) => it.name === name)?.text ?? "");
+  playToEnd(engine);
+  const svg = engine.still_for("light", 0, 1000, 640);
+  const shown = [...svg.matchAll(/<text[^>]*>([^<]+)/g)].map(([, text]) => text);
+  expect(shown).toEqual(expect.arrayContaining(labels));
+  engine.free();
 });
