@@ -24,8 +24,12 @@ const checksOf = (engine: Run): CheckView[] => engine.checks();
 
 function playToEnd(engine: Run): void {
   const until = engine.length();
-  do engine.seek(until);
-  while (engine.time() < until);
+  do {
+    const before = [engine.time(), engine.events()];
+    engine.seek(until);
+    // A cursor that is stuck must fail the test, not hang it.
+    if (engine.time() < until) expect([engine.time(), engine.events()]).not.toEqual(before);
+  } while (engine.time() < until);
 }
 
 /** An expected violation is met when it happens, and every other expectation by the end. */
