@@ -60,25 +60,35 @@ test.each(Object.entries(RAFTS))(
   },
 );
 
-test.runIf(isLong).each(Object.entries(RAFTS))(
+/** Plays tonight's mutants of a Raft, asserts the verdict on each, and counts how they end. */
+async function outcomesOf(raft: string, source: string): Promise<Record<string, number>> {
+  const rules = JSON.parse(readFileSync(`tests/lab/rafts/${raft}.rules.json`, "utf8"));
+  const [survivors, counts] = [survivorsOf(raft), {} as Record<string, number>];
+  const mutants = [...mutantsOf(source).entries()];
+  for (const [index, { name, place, code }] of playsAllSeeds ? mutants : tonights(mutants)) {
+    const verdict = survivors.get(name);
+    const failure = await failureOf(code, verdict && !playsAllSeeds ? index : undefined);
+    const found = failure && outcomeOf(failure, rules[place]);
+    // A slower mutant may stall on some seeds.
+    const survives = found === undefined || (verdict === "slower" && found === "stuck");
+    expect.soft(survives, `${name}: ${failure}`).toBe(verdict !== undefined);
+    const outcome = survives ? `survives, ${verdict}` : found;
+    counts[outcome] = (counts[outcome] ?? 0) + 1;
+    if (outcome.endsWith("wrong")) console.log(`${name}\n  ${failure}`);
+  }
+  return counts;
+}
+
+const playsEveryMutant = playsEveryCase || playsAllSeeds;
+
+test.runIf(isLong && playsEveryMutant).each(Object.entries(RAFTS))(
   "the lab catches all other mutants of %s",
   { timeout: DAY_MS },
-  async (raft, source) => {
-    const rules = JSON.parse(readFileSync(`tests/lab/rafts/${raft}.rules.json`, "utf8"));
-    const [survivors, counts] = [survivorsOf(raft), {} as Record<string, number>];
-    const mutants = [...mutantsOf(source).entries()];
-    for (const [index, { name, place, code }] of playsAllSeeds ? mutants : tonights(mutants)) {
-      const verdict = survivors.get(name);
-      const failure = await failureOf(code, verdict && !playsAllSeeds ? index : undefined);
-      const found = failure && outcomeOf(failure, rules[place]);
-      // A slower mutant may stall on some seeds.
-      const survives = found === undefined || (verdict === "slower" && found === "stuck");
-      expect.soft(survives, `${name}: ${failure}`).toBe(verdict !== undefined);
-      const outcome = survives ? `survives, ${verdict}` : found;
-      counts[outcome] = (counts[outcome] ?? 0) + 1;
-      if (outcome.endsWith("wrong")) console.log(`${name}\n  ${failure}`);
-    }
-    if (playsEveryCase || playsAllSeeds) expect(counts).toMatchSnapshot();
-    else expect(counts["stuck"]).toBeGreaterThan(0);
-  },
+  async (raft, source) => expect(await outcomesOf(raft, source)).toMatchSnapshot(),
+);
+
+test.runIf(isLong && !playsEveryMutant).each(Object.entries(RAFTS))(
+  "the lab catches tonight's other mutants of %s",
+  { timeout: DAY_MS },
+  async (raft, source) => expect((await outcomesOf(raft, source))["stuck"]).toBeGreaterThan(0),
 );
