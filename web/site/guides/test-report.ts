@@ -22,7 +22,7 @@ const SHRUNK = "shrunk.jsonl";
 
 type Status = keyof typeof texts.testVerdicts;
 
-/** A test in `store/tests.json`. `cli/src/maelstrom/serve.rs` writes it. */
+/** A test in `store/tests.json`. `cli/src/systems/maelstrom/serve.rs` writes it. */
 interface StoredTest {
   /** `store/WORKLOAD/TIME` */
   readonly folder: string;
