@@ -1,5 +1,5 @@
 // Reads the info string of a fenced block, which is the text after its opening fence.
-// `cli/src/fence.rs` does the same, and both are tested against `tests/docs/fences.tsv`.
+// `cli/src/shared/fence.rs` does the same, and both are tested against `tests/docs/fences.tsv`.
 
 /** The language of our blocks. */
 const NAME = "happens-before";
