@@ -32,7 +32,7 @@ jobs:
         uses: ./.github/actions/addresses
       - if: inputs.is_release
         run: node scripts/release.mjs "$GITHUB_REF_NAME" --check
-      # wasmtime has some C code.
+      # wasmtime and mimalloc have C code.
       - if: endsWith(matrix.target, '-musl')
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends musl-tools
       # Through npm, because on Windows a script cannot start npm by its name.

@@ -27,6 +27,10 @@ use shared::status::{Status, judged};
 use std::process::ExitCode;
 use systems::{causal, check, design, maelstrom, quorum};
 
+#[cfg(feature = "mimalloc")]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Simulate, test and visualise distributed protocols, and check recorded histories.
 #[derive(Parser)]
 #[command(name = "happens-before", version)]

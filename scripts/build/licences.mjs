@@ -18,6 +18,11 @@ const LICENCE_FILE = /^(?:(?:un)?licen[cs]es?|copying|copyright|notice)(?:[-_.]|
 const FONTS = ["@fontsource-variable/inter", "@fontsource-variable/jetbrains-mono"];
 /** The toolchain's notices also list crates for its tests and for platforms that we do not ship. */
 const IN_STD = /^(?:cfg-if|dlmalloc|foldhash|gimli|hashbrown|libc|rustc-demangle|windows-link)-\d/;
+/** Crates whose licence file also covers the other crates of their project, which may lack a copy. */
+const LENDERS = new Map([
+  ["wasmtime", /^(?:wasmtime|cranelift|pulley)-/],
+  ["libmimalloc-sys", /^mimalloc$/],
+]);
 
 /** @param {...string} path */
 const read = (...path) => readFileSync(join(...path), "utf8");
@@ -73,12 +78,12 @@ function crateNotices(roots, target, features = []) {
   const crates = packages.filter(
     ({ name, version, source }) => source !== null && linked.has(`${name} v${version}`),
   );
-  // Some of wasmtime's crates lack the licence file that they share with it.
-  const wasmtime = crates.find(({ name }) => name === "wasmtime");
   return crates.map((crate) => {
-    const lacksFile = textsIn(dirname(crate.manifest_path)).length === 0;
-    const borrows = wasmtime && lacksFile && crate.license === wasmtime.license;
-    return crateNotice(borrows ? { ...crate, manifest_path: wasmtime.manifest_path } : crate);
+    if (textsIn(dirname(crate.manifest_path)).length > 0) return crateNotice(crate);
+    const lender = crates.find(
+      ({ name, license }) => license === crate.license && LENDERS.get(name)?.test(crate.name),
+    );
+    return crateNotice({ ...crate, manifest_path: (lender ?? crate).manifest_path });
   });
 }
 

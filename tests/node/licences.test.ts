@@ -12,6 +12,7 @@ import {
   printed,
   siteLicences,
 } from "../../scripts/build/licences.mjs";
+import { isLong } from "../sample.js";
 
 function scratch(): string {
   const folder = mkdtempSync(join(tmpdir(), "happens-before-licences-"));
@@ -48,6 +49,14 @@ test("the command's notices have its own crates", () => {
   const names = namesIn(commandLicences());
   for (const name of ["clap", "wasmi", "QuickJS-ng", "musl"]) expect(names).toContain(name);
   for (const name of ["wasm-bindgen", "clap_derive"]) expect(names).not.toContain(name);
+});
+
+// Long, because cargo must download these crates.
+test.runIf(isLong)("a released command's notices have its compiler and its allocator", () => {
+  const notices = commandLicences("x86_64-unknown-linux-musl", ["jit", "mimalloc"]);
+  const names = namesIn(notices);
+  for (const name of ["wasmtime", "cranelift-codegen", "mimalloc"]) expect(names).toContain(name);
+  expect(notices).toContain("Microsoft Corporation, Daan Leijen");
 });
 
 test("the manual's notices have the packages in its scripts", async () => {
