@@ -88,6 +88,18 @@ fn missing_coverage_fails_a_sweep_only_on_request() {
 }
 
 #[test]
+fn a_sweeps_verdicts_on_a_check_add_up_to_its_runs() {
+    let bug = ["--bug", "ack-before-sync", "--no-shrink"];
+    let said = call(&[&["sweep", "primary-backup", "--seeds", "0..40"], &bug[..]].concat(), "");
+    let start = "Acknowledged writes are on disk: holds in ";
+    let line = said.out.lines().find_map(|line| line.strip_prefix(start)).expect(&said.out);
+    assert!(line.contains("violated in") && line.contains("too early to tell in"), "{line}");
+    let counts = line.replace("of 40 runs", "");
+    let total: u64 = counts.split([' ', ',']).filter_map(|word| word.parse::<u64>().ok()).sum();
+    assert_eq!(total, 40, "{line}");
+}
+
+#[test]
 fn a_sweep_judges_expectations_on_request_and_says_so_otherwise() {
     let file = file("unmet.hb", "protocol raft\nend 1s\nexpect no leader\n");
     let resume = self::file("unmet.jsonl", "");

@@ -14,8 +14,8 @@ use crate::shared::output::{self, counted, out, plain, print_json, warn_ignored}
 use crate::shared::shrink::{shrink, shrink_line};
 use crate::shared::status::{Judged, Status};
 use happens_before::explore::{
-    CrossChecks, HANGING_DISK, HEADINGS, Report, Tally, count_ignored_expectations, judge_among,
-    skipped_by_sweep, without_ignored_expectations,
+    CheckCounts, CrossChecks, HANGING_DISK, HEADINGS, Report, Tally, count_ignored_expectations,
+    judge_among, skipped_by_sweep, without_ignored_expectations,
 };
 use happens_before::language::{Span, check_called, parse};
 use happens_before::run::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion};
@@ -472,12 +472,7 @@ fn report(summary: &Summary, tally: &Tally) -> String {
         let _ = writeln!(out, "\nnot judged in any run: {} ({})", plain(name), plain(reason));
     }
     for (check, counts) in tally.checks().filter(|it| it.1.too_early > 0 && it.1.holds > 0) {
-        let (runs, all) = (counted(counts.too_early, "run"), summary.runs);
-        let _ = writeln!(
-            out,
-            "\nholds in {} of {all} runs, and {runs} ended too early to tell: {check}",
-            counts.holds
-        );
+        let _ = writeln!(out, "\n{check}: {}", verdicts_of(counts));
     }
     for seed in summary.unknown.iter().take(PRINTED) {
         let _ = writeln!(
@@ -495,4 +490,20 @@ fn report(summary: &Summary, tally: &Tally) -> String {
             writeln!(out, "\nwithout a verdict in some runs: {check} ({})", plain(&counts.reason));
     }
     out
+}
+
+/// Accounts for every run of a check that held in some.
+fn verdicts_of(counts: &CheckCounts) -> String {
+    let mut text = format!("holds in {} of {}", counts.holds, counted(counts.runs(), "run"));
+    for (verdict, runs) in [
+        ("violated", counts.violated),
+        ("too early to tell", counts.too_early),
+        ("unknown", counts.unknown),
+        ("not judged", counts.not_judged),
+    ] {
+        if runs > 0 {
+            let _ = write!(text, ", {verdict} in {runs}");
+        }
+    }
+    text
 }
