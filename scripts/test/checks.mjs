@@ -1,7 +1,5 @@
 // What the lists of parts share: the usual kinds of check, and the builds that they need.
-import { existsSync } from "node:fs";
 import { GENERATE, LIBRARY, SITE } from "../build/steps.mjs";
-import { allProtocols, PROTOCOLS } from "../lib/protocols.mjs";
 import { run, runNode } from "../lib/stages.mjs";
 
 /** @typedef {import("./runner.mjs").Check} Check */
@@ -28,9 +26,3 @@ export const compiles = (name, words, env) => ({
 
 /** @param {string} name @param {string} file @param {...string} args @returns {Check} */
 export const node = (name, file, ...args) => ({ name, run: () => runNode(file, args) });
-
-/** The file of this name in each protocol's folder. @param {string} name */
-export const ofEachProtocol = (name) =>
-  allProtocols()
-    .map(({ folder }) => `${PROTOCOLS}/${folder}/${name}`)
-    .filter((file) => existsSync(file));

@@ -2,22 +2,11 @@
 import { readFileSync } from "node:fs";
 import { GENERATE, QUICKJS } from "../build/steps.mjs";
 import { CHECKER, FULL, NODES, OUT } from "../build/wasm-build.mjs";
+import { formatRust, formatScripts } from "../lib/formatters.mjs";
 import { TOOLCHAIN } from "../lib/setup.mjs";
-import { Failure, run } from "../lib/stages.mjs";
-import {
-  compiles,
-  DENY,
-  node,
-  ofEachProtocol,
-  OXLINT,
-  STRICT_LINT,
-  TOKIO,
-  TSC,
-} from "./checks.mjs";
+import { Failure } from "../lib/stages.mjs";
+import { compiles, DENY, node, OXLINT, STRICT_LINT, TOKIO, TSC } from "./checks.mjs";
 import { pythonChecks } from "./python-checks.mjs";
-
-/** What the formatter looks at; `npm run format` formats it. */
-const SOURCES = ["bin", "web", "sandbox/src", "scripts", "tests", "*.ts", "docs/course/**/*.js"];
 
 const ON_THEIR_OWN = ["--ignoreConfig", "--noEmit", "--lib", "esnext,dom"];
 const GENERATED_TYPES = [FULL, NODES, CHECKER].map(({ name }) => `${OUT}/${name}.d.ts`);
@@ -37,13 +26,6 @@ function generatedOnce() {
   }
 }
 
-function rustFormat() {
-  run("cargo", ["fmt", "--all", "--check"]);
-  // rustfmt does not follow the modules that the registry's macro declares.
-  run("rustfmt", ["--check", ...ofEachProtocol("mod.rs")]);
-  run("rustfmt", ["--check", "tests/programs/rust/main.rs"]);
-}
-
 /** @type {import("./runner.mjs").Part[]} */
 export const LINT_PARTS = [
   {
@@ -51,7 +33,7 @@ export const LINT_PARTS = [
     needs: [TOOLCHAIN, ...QUICKJS],
     runsBeside: true,
     checks: [
-      { name: "Rust format", run: rustFormat },
+      { name: "Rust format", run: () => formatRust("check") },
       compiles("Rust lint", `clippy --workspace --all-targets ${WITHOUT_PEERS} ${TOKIO} ${DENY}`),
     ],
   },
@@ -65,7 +47,7 @@ export const LINT_PARTS = [
       { name: "TypeScript types: each is generated once", run: generatedOnce },
       node("TypeScript types: page", TSC, "--project", "tsconfig.json"),
       node("TypeScript types: tools and tests", TSC, "--project", "tsconfig.node.json"),
-      node("TypeScript format", "node_modules/prettier/bin/prettier.cjs", "--check", ...SOURCES),
+      { name: "TypeScript format", run: () => formatScripts("check") },
       node("TypeScript lint", OXLINT, ...STRICT_LINT),
       { name: "Python lint and types", run: pythonChecks },
     ],

@@ -51,8 +51,7 @@ function outsideWorkspace(folder) {
   const manifest = `--manifest-path ${folder}/Cargo.toml`;
   const tests = rustTests(folder, manifest, { env: CARGO_ENV });
   const compile = () => {
-    for (const words of [`fmt --check ${manifest}`, `clippy --all-targets ${manifest} ${DENY}`])
-      run("cargo", words.split(" "), CARGO_ENV);
+    run("cargo", `clippy --all-targets ${manifest} ${DENY}`.split(" "), CARGO_ENV);
     tests.compile();
   };
   return { ...tests, compile };
@@ -149,10 +148,6 @@ export const LONG_PARTS = [
     name: "fuzzers",
     needs: [TOOLCHAIN, PACKAGES, ...QUICKJS, BUILT_COMMAND],
     checks: [
-      {
-        name: "format of the fuzz targets",
-        run: () => run("cargo", `fmt --check ${FUZZERS}`.split(" ")),
-      },
       compiles("lint of the fuzz targets", `clippy --locked ${FUZZERS} ${DENY}`),
       { name: "corpus of the fuzz targets", run: () => run("bash", ["fuzz/seed.sh", COMMAND]) },
     ],

@@ -38,7 +38,8 @@ impl Node for Member {
     }
 
     fn describe(bytes: &Vec<u8>) -> String {
-        let header: foca::Header<Id> = foca::Codec::decode_header(&mut PostcardCodec, &bytes[..]).unwrap();
+        let header: foca::Header<Id> =
+            foca::Codec::decode_header(&mut PostcardCodec, &bytes[..]).unwrap();
         format!("{:?}", header.message)
     }
 }
