@@ -33,6 +33,9 @@ function rustPage(href) {
   return name === undefined ? undefined : `${BASE}${rustModule(name)}.html`;
 }
 
+/** A link to a numbered heading, whose anchor gets an underscore in VitePress but not on the code host. */
+const NUMBERED_HEADING = /^(?:[\w./-]+\.md)?#(?=\d)/;
+
 /** Link attributes for inline code, if any. @param {string} code @param {string} before */
 function leads(code, before) {
   const protocol = /^(?:protocol|happens-before reference) ([a-z-]+)$/.exec(code)?.[1] ?? "";
@@ -67,7 +70,7 @@ export function links(markdown) {
           // With no repository to link to, the reader is told where the file is.
           if (rest && !repository) token.attrs = [["title", `In the repository: ${rest}`]];
           if (!rest) token.attrSet("target", "_self");
-        }
+        } else if (NUMBERED_HEADING.test(href)) token.attrSet("href", href.replace("#", "#_"));
         const found = token.type === "code_inline" && inside === 0;
         const lead = found ? leads(token.content, all[place - 1]?.content ?? "") : undefined;
         if (lead === undefined) return [token];
