@@ -22,8 +22,8 @@ def build_npm_package(root: Path) -> Path:
     npm = shutil.which("npm")
     if npm is None or shutil.which("rustup") is None:
         raise RuntimeError(
-            "Building happens-before from its sources needs rustup and Node (20.19+, 22.12+ or "
-            "24+). Install them, or install a wheel from a release."
+            "Building happens-before from its sources needs rustup and Node 26 or later. "
+            "Install them, or install a wheel from a release."
         )
     subprocess.run([npm, "run", "package"], cwd=root, check=True)
     return root / "package"

@@ -65,7 +65,7 @@ export const DOCS = [
   { name: "links of the documentation", run: links, check: true },
 ];
 
-if (process.argv[1]?.endsWith("docs.mjs")) {
+if (import.meta.main) {
   const page = existsSync("dist/embed.js") ? [] : [SITE];
   await runStages([...GENERATE, ...page, ...DOCS]);
 }

@@ -27,7 +27,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - if: inputs.is_release
         uses: ./.github/actions/addresses
       - if: inputs.is_release

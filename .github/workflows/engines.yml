@@ -11,10 +11,9 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
-      # The other jobs that build engines use Node 24.
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
       - run: node scripts/generate.mjs
       - uses: actions/upload-artifact@v7
         with:

@@ -25,7 +25,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: ./.github/actions/engines
       - run: npm run lint
 
@@ -52,7 +52,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # `selection` tests how the engines are built.
       - if: ${{ !contains(matrix.parts, 'selection') }}
         uses: ./.github/actions/engines

@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: ./.github/actions/addresses
       - uses: actions/configure-pages@v6
       - run: npm run build

@@ -19,11 +19,11 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: ./.github/actions/engines
       - run: npm run lint
 
-  # With the job `parts`, this runs each test once on Node 20. Its steps share one native build.
+  # With the job `parts`, this runs each test once. Its steps share one native build.
   native:
     needs: engines
     runs-on: ubuntu-latest
@@ -32,38 +32,23 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
       - uses: ./.github/actions/engines
       - run: npm test
       - run: npm run test:ci -- rust command
         if: ${{ !cancelled() }}
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 24
-      - run: npm test -- command
 
-  # The part `rust` does not depend on Node's version, so only the others run on Node 24 too.
   parts:
     needs: engines
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - node: 20
-            run: npm run test:ci -- package browser
-          - node: 24
-            run: npm test -- package units
-          - node: 24
-            run: npm test -- browser
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - uses: ./.github/actions/engines
-      - run: ${{ matrix.run }}
+      - run: npm run test:ci -- package browser
 
   rust:
     strategy:
@@ -76,7 +61,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run build:quickjs
       - run: rustup toolchain install --no-self-update
       - run: cargo test --locked --no-fail-fast
@@ -92,7 +77,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run build
 
   workflows:

@@ -3,7 +3,6 @@
 // only that, fully optimised, for a release.
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { Failure, ROOT, run, runAsync, runStages } from "../lib/stages.mjs";
 import { TOOLCHAIN } from "../lib/setup.mjs";
 import { commandLicences, LICENCES } from "./licences.mjs";
@@ -43,7 +42,7 @@ export async function buildCommand(profile, target) {
   writeFileSync(join(FOLDER, LICENCES), commandLicences(target, features));
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const build = () => buildCommand("release", process.argv[2]);
   await runStages([
     TOOLCHAIN,

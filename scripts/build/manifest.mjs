@@ -3,7 +3,6 @@
 // `node scripts/build/manifest.mjs` writes the tables anew.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { create, ts } from "@custom-elements-manifest/analyzer/index.js";
 import { ROOT } from "../lib/stages.mjs";
 
@@ -127,4 +126,4 @@ export function readme() {
     .replace(RUN_TABLE, () => `\n${runTable()}\n`);
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) writeFileSync(README, readme());
+if (import.meta.main) writeFileSync(README, readme());

@@ -6,6 +6,9 @@
 // Binaryen prints the module with one instruction on each line. The counters are added to that text,
 // and Binaryen parses and validates the result. Each counter is an exported global that counts
 // down. When one goes below zero the module traps, and the host reads them to learn which it was.
+//
+// The version of `quickjs-wasi` and a hash of the result are part of the digest of every run with a
+// JavaScript node. So upgrading that package would change the digests that users have pinned.
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";

@@ -47,7 +47,7 @@ export const arePublic = ({ repository, site }) =>
     /^https?:\/\/(?!(?:localhost|127\.[\d.]+|\[::1\])(?:[:/]|$))/.test(it),
   );
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const [repository, site = ""] = process.argv.slice(2);
   if (repository === undefined) {
     console.error("usage: node scripts/lib/addresses.mjs REPOSITORY [SITE]");

@@ -1,12 +1,8 @@
 // The builds of the engine under Node, from web/generated/.
 import { readFileSync, statSync } from "node:fs";
-import { setFlagsFromString } from "node:v8";
 import { protocolIn } from "../../web/shared/scenario-source.js";
 
 /** @typedef {typeof import("../../web/generated/happens_before.js")} Bindings */
-
-// Node 20 aborts if it deoptimises a loop during an inlined call of the engine that returns an object.
-if (process.versions.node.startsWith("20.")) setFlagsFromString("--no-turbo-inline-js-wasm-calls");
 
 /** @param {string} name */
 export const generated = (name) => new URL(`../../web/generated/${name}`, import.meta.url);

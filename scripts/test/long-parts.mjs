@@ -119,7 +119,7 @@ export const LONG_PARTS = [
       // For a target without std, which proves that the core needs none.
       compiles(
         "lint of the core",
-        `clippy --package happens-before --target thumbv7em-none-eabi ${DENY}`,
+        `clippy --package happens-before --target x86_64-unknown-none ${DENY}`,
       ),
     ],
   },

@@ -66,7 +66,7 @@ fn grade(arguments: &Arguments) -> Result<Status, String> {
     let ended = Command::new("node").arg(script).arg(folder).arg(table).args(assignment).status();
     let ended = ended.map_err(|error| {
         format!(
-            "cannot start `node`: {error}. Grading needs Node.js 20.19 or later. Without it, drop \
+            "cannot start `node`: {error}. Grading needs Node.js 26 or later. Without it, drop \
              the files on the teachers' page of `happens-before open`."
         )
     })?;
