@@ -164,7 +164,7 @@ struct Kinds<'a>(&'a mut Vec<(Vec<String>, String)>);
 impl Visit<'_> for Kinds<'_> {
     fn visit_arm(&mut self, arm: &syn::Arm) {
         let (mut pattern, mut body) = (Names::default(), Names::default());
-        pattern.visit_pat(&arm.pat);
+        pattern.visit_pat(pattern_of(arm));
         body.visit_expr(&arm.body);
         for kind in body.0.iter().filter_map(|name| name.strip_prefix("Kind::")) {
             self.0.push((pattern.0.clone(), kind.into()));
@@ -242,7 +242,7 @@ impl Reader<'_> {
 
     fn implementation(&mut self, of: &syn::ItemImpl) -> syn::Result<()> {
         let name = type_name(&of.self_ty);
-        let of_trait = of.trait_.as_ref().map_or(String::new(), |(_, path, _)| last_name(path));
+        let of_trait = of.trait_.as_ref().map_or(String::new(), |(path, _)| last_name(path));
         for item in &of.items {
             match item {
                 syn::ImplItem::Fn(function) => {
@@ -323,6 +323,14 @@ impl<'a> Visit<'a> for Names {
     }
 }
 
+/// An arm's pattern, without its guard.
+fn pattern_of(arm: &syn::Arm) -> &syn::Pat {
+    match &arm.pat {
+        syn::Pat::Guard(guarded) => &guarded.pat,
+        pattern => pattern,
+    }
+}
+
 /// What a function's body does.
 #[derive(Default)]
 struct Body {
@@ -334,15 +342,15 @@ struct Body {
 impl<'a> Visit<'a> for Body {
     fn visit_arm(&mut self, arm: &'a syn::Arm) {
         let mut names = Names::default();
-        names.visit_pat(&arm.pat);
+        names.visit_pat(pattern_of(arm));
         let only_call = only_call(&arm.body);
         // An empty arm lists what this node ignores.
         if !matches!(&*arm.body, syn::Expr::Block(body) if body.block.stmts.is_empty()) {
             self.branches.push(Branch { names: names.0, line: arm.span().start().line, only_call });
         }
         // Not the pattern: naming an event there does not emit it.
-        if let Some((_, guard)) = &arm.guard {
-            self.visit_expr(guard);
+        if let syn::Pat::Guard(guarded) = &arm.pat {
+            self.visit_expr(&guarded.guard);
         }
         self.visit_expr(&arm.body);
     }
