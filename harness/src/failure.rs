@@ -256,12 +256,14 @@ fn short_hash(text: &str) -> String {
     format!("{:08x}", hasher.finish() as u32)
 }
 
-/// Cargo's target folder, found from the test's executable in `target/debug/deps`.
+/// Cargo's target folder. A test's executable is `target/PROFILE/build/PACKAGE/HASH/out/NAME`.
 fn target() -> PathBuf {
     let program = std::env::current_exe().unwrap_or_default();
-    match program.parent() {
-        Some(folder) if folder.ends_with("deps") => {
-            folder.ancestors().nth(2).map_or_else(|| "target".into(), Path::to_path_buf)
+    match Vec::from_iter(program.ancestors())[..] {
+        [_, out, _, _, build, _, target, ..]
+            if out.ends_with("out") && build.ends_with("build") =>
+        {
+            target.into()
         }
         _ => "target".into(),
     }
@@ -277,6 +279,15 @@ mod tests {
     fn a_path_is_one_word_for_the_shell() {
         assert_eq!(quoted(Path::new("target/a-1.jsonl")), "target/a-1.jsonl");
         assert_eq!(quoted(Path::new("Ann's work/a")), r"'Ann'\''s work/a'");
+    }
+
+    /// Cargo runs a test in its package's folder, which in a workspace has no target folder.
+    #[test]
+    fn the_target_folder_is_the_one_that_cargo_built_this_test_in() {
+        let (program, target) = (std::env::current_exe().unwrap(), target());
+        assert!(program.starts_with(&target), "{program:?} is not in {target:?}");
+        let profile = program.strip_prefix(&target).unwrap().iter().next().unwrap();
+        assert!(target.join(profile).join("build").is_dir());
     }
 
     #[test]
