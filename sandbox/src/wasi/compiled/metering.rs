@@ -51,6 +51,7 @@ pub fn metered(bytes: &[u8]) -> Result<Vec<u8>, Error> {
             }
         }
         let Some((id, range)) = payload.as_section() else { continue };
+        let range = range.start as usize..range.end as usize;
         let data = match &payload {
             Payload::GlobalSection(section) => {
                 globals = Some(section.count());
@@ -104,7 +105,7 @@ fn metered_body(
 ) -> Result<Vec<u8>, Error> {
     let (mut reader, parameters) = (body.get_binary_reader(), validator.len_locals());
     validator.read_locals(&mut reader)?;
-    let (start, locals) = (reader.original_position(), validator.len_locals());
+    let (start, locals) = (reader.original_position() as usize, validator.len_locals());
     let counters =
         Counters { fuel: globals, stack: globals + 1, own_stack: locals, length: locals + 1 };
 
@@ -116,7 +117,8 @@ fn metered_body(
         let (operator, offset) = operators.read_with_offset()?;
         validator.op(offset, &operator)?;
         height = height.max(validator.operand_stack_height());
-        charges.note(&operator, offset..operators.original_position());
+        let (offset, end) = (offset as usize, operators.original_position() as usize);
+        charges.note(&operator, offset..end);
         insertions.push((offset, counters.before(&operator)));
     }
     insertions.retain(|(_, code)| !code.is_empty());
@@ -125,7 +127,7 @@ fn metered_body(
     let mut insertions = Vec::from_iter([entry].into_iter().chain(charges).chain(insertions));
     insertions.sort_by_key(|it| it.0);
 
-    let (bytes, base) = (body.as_bytes(), body.range().start);
+    let (bytes, base) = (body.as_bytes(), body.range().start as usize);
     let mut added_locals = Vec::new();
     2u32.encode(&mut added_locals);
     ValType::I32.encode(&mut added_locals);
