@@ -35,7 +35,7 @@ pub fn read(text: &str) -> Result<Vec<Case<'_>>, Unreadable> {
         // Skip the command's input, and remember where it starts.
         let mut input = None;
         while let Some((line, text)) = lines.next_if(|(_, text)| text.trim_end() != SEPARATOR) {
-            input = input.or(Some(line).filter(|_| !text.trim().is_empty()));
+            input = input.or((!text.trim().is_empty()).then_some(line));
         }
         if lines.next().is_none() {
             let reason =

@@ -113,7 +113,10 @@ export async function runParts(parts, footer) {
   process.chdir(ROOT);
   const wanted = process.env[IS_CHILD];
   delete process.env[IS_CHILD];
-  if (wanted !== undefined) return runForParent(parts, JSON.parse(wanted));
+  if (wanted !== undefined) {
+    await runForParent(parts, JSON.parse(wanted));
+    return;
+  }
   const began = performance.now();
   const rows = await resultsOf(parts);
   if (process.env[WANTS_SLOWEST] !== undefined) console.log(`\n${slowestTests(rows)}`);

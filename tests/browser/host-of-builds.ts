@@ -98,14 +98,23 @@ export class Host {
   }
 
   #answer(request: IncomingMessage, response: ServerResponse): void {
-    if (this.#isDown) return void response.destroy();
+    if (this.#isDown) {
+      response.destroy();
+      return;
+    }
     const { pathname } = new URL(request.url ?? "", this.site);
     const path = pathname.replace(/\/$/, "/index.html").replace(/^\/site\/(below\/)?/, "");
     const content = this.#contentOf(path);
-    if (content === undefined) return void response.writeHead(404).end();
+    if (content === undefined) {
+      response.writeHead(404).end();
+      return;
+    }
     const etag = `"${createHash("sha256").update(content).digest("hex")}"`;
     response.setHeader("etag", etag).setHeader("cache-control", "no-cache");
-    if (request.headers["if-none-match"] === etag) return void response.writeHead(304).end();
+    if (request.headers["if-none-match"] === etag) {
+      response.writeHead(304).end();
+      return;
+    }
     this.sent.push(path);
     response.setHeader("content-type", TYPES[extname(path)] ?? "text/plain").end(content);
   }

@@ -83,8 +83,8 @@ function literals(name: string, code: string): string[] {
 function readTooEarly(name: string, code: string): string[] {
   const found: string[] = [];
   let later = 0;
-  const enter = (): void => void later++;
-  const leave = (): void => void later--;
+  const enter = () => (later += 1);
+  const leave = () => (later -= 1);
   const visitor = new Visitor({
     FunctionDeclaration: enter,
     "FunctionDeclaration:exit": leave,

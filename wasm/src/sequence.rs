@@ -49,7 +49,7 @@ impl Transcript {
         let mut query = Query::default();
         (query.find, query.shows_all) = (find, shows_all);
         query.around_us = (!around.is_nan()).then(|| micros(around));
-        query.opened = opened.chunks_exact(2).map(|pair| pair[0]..pair[1]).collect();
+        query.opened = opened.as_chunks().0.iter().map(|&[start, end]| start..end).collect();
         object(&self.0.sequence(&query).draw(width))
     }
 

@@ -31,7 +31,10 @@ async function ask(query = ""): Promise<BuildState> {
 }
 
 function show(state: BuildState): void {
-  if (state === "idle" || state === "built") return note.remove();
+  if (state === "idle" || state === "built") {
+    note.remove();
+    return;
+  }
   const building = waiting > 0 ? texts.waitingForBuild : texts.stillBuilding;
   const words = state === "failed" ? texts.buildFailed : building;
   if (note.textContent !== words) note.textContent = words;

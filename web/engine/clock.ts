@@ -2,13 +2,17 @@
 // holds, reading time for captions and reduced motion. It requests animation frames only while
 // something can move, and never affects what happens in the run.
 
-/** Why `World.advance` returned. The numbers match the engine's return codes. */
+/** Why `World.advance` returned. */
 export const enum Reached {
-  Until = 0,
-  Violation = 1,
-  End = 2,
-  Budget = 3,
+  Until,
+  Violation,
+  End,
+  Budget,
 }
+
+/** The meaning of a return code of the engine's `advance`. */
+export const reachedOf = (code: number): Reached =>
+  [Reached.Until, Reached.Violation, Reached.End, Reached.Budget][code] ?? Reached.End;
 
 /** The part of a run that the clock needs. */
 export interface World {

@@ -4,7 +4,7 @@
 import * as texts from "#texts";
 import type { Edit, Engine, Violation } from "./interface.js";
 import { namesModule, runsProgram } from "./builds.js";
-import { Clock, QUIET_TAIL_S, Reached } from "./clock.js";
+import { Clock, QUIET_TAIL_S, Reached, reachedOf } from "./clock.js";
 import type { Screen, World } from "./clock.js";
 import { edited, Engine as Simulator, guarded, Refused } from "./engine.js";
 import { stackOf, Trapped } from "./guard.js";
@@ -140,8 +140,9 @@ export class Session {
    * replaced after a trap. */
   read<T>(question: (engine: Engine) => T): T | undefined {
     if (this.stopped !== "") return undefined;
-    if (instances.replacing) {
-      void this.#resumeAfter(instances.replacing);
+    const { replacing } = instances;
+    if (replacing) {
+      void this.#resumeAfter(replacing);
       return undefined;
     }
     try {
@@ -444,7 +445,7 @@ export class Session {
 
   #world(): World {
     const advance = (until: number): Reached => {
-      const reached: Reached | undefined = this.read((engine) => engine.advance(until));
+      const reached = this.read((engine) => reachedOf(engine.advance(until)));
       if (reached === undefined) return this.#postponed ? Reached.Budget : Reached.End;
       return reached === Reached.Budget && this.limit !== undefined ? Reached.End : reached;
     };

@@ -372,7 +372,10 @@ export class HappensBefore extends Base {
   }
 
   #showCover(settings: Settings): void {
-    if (settings.load !== "play" && !hasDrawnPicture(this)) return this.#uncover();
+    if (settings.load !== "play" && !hasDrawnPicture(this)) {
+      this.#uncover();
+      return;
+    }
     const host: CoverHost = {
       element: this,
       fallback: this.#fallback,

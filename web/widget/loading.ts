@@ -22,7 +22,10 @@ export async function loadWithProgress(text: string, box: HTMLElement): Promise<
   const stop = watchDownloads((downloads) => {
     const percent = downloads.get(buildFor(text));
     if (percent !== undefined) bar.value = percent;
-    if (!downloads.has(buildFor(text))) return note.remove();
+    if (!downloads.has(buildFor(text))) {
+      note.remove();
+      return;
+    }
     // An earlier scenario of this tag may still be loading, with a note of its own.
     if (box.querySelector(":scope > .progress") === null) box.append(note);
   });

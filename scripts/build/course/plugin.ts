@@ -61,7 +61,10 @@ export function coursePlugin(): Plugin {
       });
       middlewares.use((request, response, next) => {
         const path = STATIC_FILE.exec(request.url ?? "")?.[1];
-        if (path === undefined) return next();
+        if (path === undefined) {
+          next();
+          return;
+        }
         const send = async (): Promise<void> => {
           try {
             const content = await lessonFiles(compile(), "").get(path)?.();

@@ -180,7 +180,10 @@ export class Walker {
     if (opener === undefined) return;
     await this.#press();
     this.#steps.push(`open the menu of “${opener.name || "a node"}”`);
-    if (this.#draw(3) === 0) return this.#rotate();
+    if (this.#draw(3) === 0) {
+      await this.#rotate();
+      return;
+    }
     for (let depth = 0; depth < 2; depth += 1) {
       const entries = this.#visible("button[role=menuitem]").filter({
         hasNotText: AVOIDED_ENTRIES,

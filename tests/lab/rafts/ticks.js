@@ -24,6 +24,7 @@ let proposals = new Map();
 let reads = [];
 let round = 0;
 /** What has changed since the last batch. */
+/** @type {{ isHardDirty: boolean, from: number, messages: [string, object][] }} */
 let ready = { isHardDirty: false, from: Infinity, messages: [] };
 
 function report(from = log.length + 1) {

@@ -144,8 +144,10 @@ export class Opener {
   checkDigest(): void {
     const { controller, dialogs } = this.#deps;
     const { made } = controller.opening;
-    if (controller.session?.isComputing)
-      return controller.session.onArrival(() => this.checkDigest());
+    if (controller.session?.isComputing) {
+      controller.session.onArrival(() => this.checkDigest());
+      return;
+    }
     if (made === undefined || made.digest === "" || made.digest === controller.digest) return;
     // A program that has only been opened has not started yet, unlike one that was rewound.
     if (controller.time === 0) controller.session?.seek(0);

@@ -430,7 +430,10 @@ export class Controller {
     ended: () => {
       this.#view.state();
       const limit = this.session?.limit;
-      if (limit !== undefined) return this.announcer.announce(texts.runStoppedAt(limit));
+      if (limit !== undefined) {
+        this.announcer.announce(texts.runStoppedAt(limit));
+        return;
+      }
       this.announcer.announce(texts.runEndsAt(clockText(this.time)));
       this.#loop();
     },

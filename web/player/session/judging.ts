@@ -1,6 +1,6 @@
 // Computes a run of the user's own nodes as far as its verdict, without animating it.
 
-import { Reached } from "../../engine/clock.js";
+import { Reached, reachedOf } from "../../engine/clock.js";
 import type { Session } from "../../engine/session.js";
 
 /** A scenario without an `end` runs in strides until it is judged, even past its length, but this far at most. */
@@ -13,7 +13,7 @@ export function runToVerdict(session: Session): void {
   session.seek(0);
   session.compute((engine) => {
     if (engine.violation()) return true;
-    const reached: Reached = engine.advance(engine.end() ?? engine.time() + STRIDE_US);
+    const reached = reachedOf(engine.advance(engine.end() ?? engine.time() + STRIDE_US));
     if (engine.yielded()) return false;
     const isOpen = engine
       .checks()

@@ -45,7 +45,10 @@ export class Notice {
   #reload(): void {
     this.#host.save();
     this.#atRisk = unsavedWork();
-    if (this.#atRisk.length === 0) return window.location.reload();
+    if (this.#atRisk.length === 0) {
+      window.location.reload();
+      return;
+    }
     this.#render();
     this.element.querySelector("a")?.focus();
   }

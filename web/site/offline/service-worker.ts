@@ -103,7 +103,8 @@ async function obey(message: ToWorker): Promise<void> {
   } else if (message.kind === "remove") await store.remove();
   else if (await store.keepEverything(true)) {
     problem = "quota";
-    return report();
+    await report();
+    return;
   }
   const isQueuing = !isQueued;
   isQueued = true;

@@ -145,7 +145,10 @@ class Teachers implements Page {
   }
 
   async #replayAll(): Promise<void> {
-    if (this.#replays === "running") return this.#host.update();
+    if (this.#replays === "running") {
+      this.#host.update();
+      return;
+    }
     this.#replays = "running";
     this.#host.update();
     const replayer = new Replayer();

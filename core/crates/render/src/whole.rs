@@ -214,7 +214,7 @@ impl<'a> Stage<'a> {
         let is_same = self.layout == *layout
             && (&then.accused, &then.ghosts, &then.groups)
                 == (&now.accused, &now.ghosts, &now.groups);
-        let before = Some((then, diagram)).filter(|_| is_same);
+        let before = is_same.then_some((then, diagram));
         self.groups_since(before, self.keeps_parts(then, diagram, placement))
     }
 

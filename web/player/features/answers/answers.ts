@@ -120,7 +120,8 @@ export class Answers {
     try {
       edits.replace(isNewHelp ? asGivenSolution(scenario, challenge.goal) : scenario);
     } catch (error: unknown) {
-      return this.#report(error);
+      this.#report(error);
+      return;
     }
     dialogs.close();
     toast.show((isNewHelp ? texts.appliedRemedyAsSolution : texts.appliedRemedy)(title), true);

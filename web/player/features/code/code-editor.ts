@@ -113,7 +113,10 @@ export class CodeEditor {
     if (mark === this.#mark) return;
     this.#mark = mark;
     const { state } = this.#view;
-    if (failure === undefined) return this.#view.dispatch(setDiagnostics(state, []));
+    if (failure === undefined) {
+      this.#view.dispatch(setDiagnostics(state, []));
+      return;
+    }
     const { from, to } = this.#rangeOf(this.#lines.indexOf(failure.line) + 1);
     this.#view.dispatch(
       setDiagnostics(state, [{ from, to, severity: "error", message: failure.message }]),

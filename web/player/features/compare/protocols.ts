@@ -121,7 +121,8 @@ export class Protocols {
     if (own === undefined) {
       // The user's own nodes have nothing to be compared with.
       this.#over = true;
-      return this.#deps.shell.requestUpdate();
+      this.#deps.shell.requestUpdate();
+      return;
     }
     const used = await this.#add(session.text, undefined);
     const hasOthers = await loadAllProtocols().then(Boolean, () => false);

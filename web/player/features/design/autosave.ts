@@ -94,8 +94,10 @@ export class Autosave {
     const { run, edits, toast, shell } = this.#deps;
     const name = typed.trim();
     if (name === "") return;
-    if (savedDesigns.freeName(name, this.#own) !== name)
-      return toast.show(texts.designNameTaken(name));
+    if (savedDesigns.freeName(name, this.#own) !== name) {
+      toast.show(texts.designNameTaken(name));
+      return;
+    }
     edits.replace(withTitle(run.scenario, name));
     this.follow();
     if (this.#own?.name !== name) this.#save(run.scenario, name);

@@ -119,10 +119,16 @@ export class DesignModel {
   /** Applies an edit as one step of undo. A toast says what it did, or why it was refused. */
   apply(edit: DesignEdit): void {
     const { shell, run, toast, edits, script } = this.deps;
-    if (script.hasErrors) return toast.show(texts.designHasErrors);
+    if (script.hasErrors) {
+      toast.show(texts.designHasErrors);
+      return;
+    }
     const result = run.session?.read((engine) => engine.design_edited?.(JSON.stringify(edit)));
     if (result === undefined) return;
-    if ("Err" in result) return toast.show(result.Err);
+    if ("Err" in result) {
+      toast.show(result.Err);
+      return;
+    }
     const { text, summary, part } = result.Ok;
     if (text === run.scenario) return;
     const focused = shell.root.activeElement;

@@ -33,35 +33,46 @@ export function openControl(deps: ControlDeps, control: Control, { solution }: T
   switch (control.kind) {
     case "set": {
       const isLive = timed.some(([verb, ...rest]) => verb === "set" && rest.includes(control.name));
-      return actions.perform(`!${isLive ? "controls" : "settings"} set ${control.name}`);
+      actions.perform(`!${isLive ? "controls" : "settings"} set ${control.name}`);
+      return;
     }
     case "bug":
-      return actions.perform(`!settings bug ${control.name}`);
+      actions.perform(`!settings bug ${control.name}`);
+      return;
     case "setting":
-      return actions.perform(control.name === "chaos" ? "!chaos" : `!settings ${control.name}`);
+      actions.perform(control.name === "chaos" ? "!chaos" : `!settings ${control.name}`);
+      return;
     case "part":
       panel.open("design");
-      return deps.showPart(control.name);
+      deps.showPart(control.name);
+      return;
     case "menu":
-      return contextMenus.openNode(control.node);
+      contextMenus.openNode(control.node);
+      return;
     case "tell":
-      return showCommand(deps, control, timed);
+      showCommand(deps, control, timed);
+      return;
     case "request": {
       const [, operation = ""] = timed.find(([client]) => client === control.client) ?? [];
-      return dialogs.open("clients", `operation ${operation} ${control.client}`);
+      dialogs.open("clients", `operation ${operation} ${control.client}`);
+      return;
     }
     case "at":
       run.clock?.pause();
       // An action is then written at this very time.
-      return run.session?.scrub(control.timeUs);
+      run.session?.scrub(control.timeUs);
+      return;
     case "tab":
       panel.open(control.tab);
       shell.renderNow();
-      return shell.root.querySelector<HTMLElement>(`#tab-${control.tab}`)?.focus();
+      shell.root.querySelector<HTMLElement>(`#tab-${control.tab}`)?.focus();
+      return;
     case "partition":
-      return dialogs.open("partition");
+      dialogs.open("partition");
+      return;
     case "compare":
-      return dialogs.open("protocols");
+      dialogs.open("protocols");
+      return;
   }
 }
 
@@ -81,7 +92,8 @@ function showCommand(
   if (name === "" || !offers(name)) {
     const { orders = [] } = run.session?.read((engine) => engine.declaration()) ?? {};
     const declared = orders.find((order) => order.name === `traitor-${command}`)?.name ?? command;
-    return dialogs.open("clients", `command ${declared} ${name}`);
+    dialogs.open("clients", `command ${declared} ${name}`);
+    return;
   }
   contextMenus.openNode(name);
   menus.pointAt(({ ghost }) => gives(ghost));

@@ -190,7 +190,10 @@ export class SequenceView {
   }
 
   #press(row: RowPlace, position: number): void {
-    if (row.opens === undefined) return this.#select(row);
+    if (row.opens === undefined) {
+      this.#select(row);
+      return;
+    }
     const [start] = row.opens;
     this.#opened.set(this.#query, [...(this.#opened.get(this.#query) ?? []), ...row.opens]);
     this.#draw();

@@ -53,7 +53,7 @@ pub fn draw_logs_as_figure(view: &StageView, declaration: &Declaration, diagram:
     let ring = ring.keep_order().with_all(around.iter().map(server));
     let callers =
         Part::across().keep_order().with_all(callers.iter().map(|it| client(it, view.time_us)));
-    let callers = Some(callers).filter(|_| !clients.is_empty());
+    let callers = (!clients.is_empty()).then_some(callers);
     let name = FIGURES.into_iter().find(|it| *it == diagram.figure.name).unwrap_or(NAME);
     let table = LogTable { view, declaration, servers: &servers, names: &diagram.names };
     let cluster = Part::flow().with_all(callers).with(ring);

@@ -120,7 +120,7 @@ impl<'a> Past<'a> {
         let notes = &notes[notes.len().saturating_sub(2 * ITEMS_MAX)..];
         let span = |(index, (_, (from_us, chip))): (usize, &(EventId, (u64, Option<Chip>)))| {
             let to_us = notes.get(index + 1).map(|(_, (time_us, _))| *time_us);
-            Some(Span::new(*from_us, to_us, chip.clone()?)).filter(|_| to_us != Some(*from_us))
+            (to_us != Some(*from_us)).then_some(Span::new(*from_us, to_us, chip.clone()?))
         };
         notes.iter().enumerate().filter_map(span).collect()
     }

@@ -75,7 +75,7 @@ pub(super) fn items(inner: &str) -> Vec<(&str, &str)> {
                 Some((inner[start..at].trim().trim_matches('"'), inner[at + 1..end].trim()))
             }
             None if is_text_format(text) => text.split_once(' '),
-            None => Some(("", text)).filter(|_| !matches!(text, "" | "..")),
+            None => (!matches!(text, "" | "..")).then_some(("", text)),
         });
     };
     for (at, byte) in outermost(inner) {

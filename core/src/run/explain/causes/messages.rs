@@ -50,7 +50,7 @@ impl<'a> Operations<'a> {
                 replies.extend(send.and_then(|id| Some((event.a, (id, run.trace.get(id)?)))));
             }
             let origin = match event.what {
-                Kind::Request => Some((event.a, 0)).filter(|_| cited.contains(&event.a)),
+                Kind::Request => cited.contains(&event.a).then_some((event.a, 0)),
                 Kind::Timer => None,
                 _ => origins.get(&event.cause).copied(),
             };
@@ -159,7 +159,7 @@ impl<'a> Operations<'a> {
             {
                 let count = copies.entry((event.peer, event.node, request)).or_default();
                 *count += 1;
-                latest = Some((id, event, *count)).filter(|_| *count > 1).or(latest);
+                latest = (*count > 1).then_some((id, event, *count)).or(latest);
             }
         }
         let (id, event, count) = latest?;

@@ -116,7 +116,10 @@ export class LabTester {
   }
 
   #finish({ failure, smallest }: Sweep): void {
-    if (failure === undefined) return this.#goals.reassess();
+    if (failure === undefined) {
+      this.#goals.reassess();
+      return;
+    }
     this.#failing = asTask(smallest ?? failure.scenario, this.#deps.run.scenario);
     this.#play(this.#failing);
   }

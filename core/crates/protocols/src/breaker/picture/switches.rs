@@ -83,8 +83,11 @@ fn note(view: &View, breaker: &Breaker, id: NodeId) -> Option<Note> {
         Phase::HalfOpen => {
             let title = format!("Is {} back?", view.name(id));
             let probes = counted(limits.probes, "probe");
-            Some(Note::new("window", title, format!("Only {probes} may pass.")))
-                .filter(|_| limits.limits_probes)
+            limits.limits_probes.then_some(Note::new(
+                "window",
+                title,
+                format!("Only {probes} may pass."),
+            ))
         }
     }
 }

@@ -153,7 +153,7 @@ fn blockage(view: &View, traced: &Traced) -> Option<(NodeId, NodeId, Chip)> {
         false => "blocked: nobody has decided",
     };
     let members = || traced.txn.participants.members();
-    Some((members().next()?, members().last()?, Chip::plain(text))).filter(|_| is_blocked)
+    is_blocked.then_some((members().next()?, members().last()?, Chip::plain(text)))
 }
 
 fn locks(view: &View, past: &Past) -> Figure {

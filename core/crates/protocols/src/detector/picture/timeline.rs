@@ -59,10 +59,9 @@ pub(super) fn observe(view: &View, node: NodeId, history: &mut History) {
     let member = view.process(node);
     let own = member.and_then(|member| match member.outvoted {
         true => Some(Chip::held("steps down").colour(HEARTBEAT_COLOUR)),
-        false => {
-            Some(Chip::held(format!("incarnation {}", member.incarnation)).colour(HEARTBEAT_COLOUR))
-                .filter(|_| member.uses_incarnations())
-        }
+        false => member.uses_incarnations().then_some(
+            Chip::held(format!("incarnation {}", member.incarnation)).colour(HEARTBEAT_COLOUR),
+        ),
     });
     history.state(OWN, node, own);
     for other in view.servers().filter(|&other| other != node) {

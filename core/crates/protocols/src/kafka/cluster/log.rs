@@ -144,11 +144,11 @@ impl GroupRecord {
             let (log, offset) = (LogId::from_number(*key.first()?), *value.first()?);
             return Some(GroupRecord::Offset { generation, consumer: id.client, log, offset });
         }
-        let owned = |pair: &[u64]| (LogId::from_number(pair[0]), NodeId(pair[1] as u16));
+        let owned = |&[log, member]: &[u64; 2]| (LogId::from_number(log), NodeId(member as u16));
         Some(GroupRecord::Generation {
             generation,
             members: key.iter().map(|member| NodeId(*member as u16)).collect(),
-            assignment: value.chunks_exact(2).map(owned).collect(),
+            assignment: value.as_chunks().0.iter().map(owned).collect(),
         })
     }
 }

@@ -85,7 +85,7 @@ fn trace(view: &View) -> Diagram {
     let (trace, note) = waterfalls::shown(view);
     let has_arrived = !trace.collected.spans.is_empty();
     let (lead, support) = match has_arrived {
-        true => (trace.collected, Some(trace.actual).filter(|_| !view.violations().is_empty())),
+        true => (trace.collected, (!view.violations().is_empty()).then_some(trace.actual)),
         false => (trace.actual, None),
     };
     let lead = Part::column().with(nodes(view)).with(Part::from(lead).named("trace").grow());

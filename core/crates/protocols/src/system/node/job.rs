@@ -346,11 +346,11 @@ impl Job {
         let is_last_resort = || self.actions(self.alternative + 1, io.part).is_none();
         match if is_sold_out { Outcome::Declined } else { reply.outcome } {
             Outcome::Declined if link.tuning.is_on(Setting::Required) => {
-                self.declined = Some(action.position).filter(|_| step.times == 1);
+                self.declined = (step.times == 1).then_some(action.position);
                 self.failure.get_or_insert(Outcome::Declined);
             }
             Outcome::Ok if step.verb == Verb::Put && callee.kind == PartKind::Database => {
-                let store = Some(callee.id as u16).filter(|_| key_in(step.table, key) == key);
+                let store = (key_in(step.table, key) == key).then_some(callee.id as u16);
                 self.ticket.request.wrote_to = store.or(self.ticket.request.wrote_to);
             }
             Outcome::Ok => reply.values.all().iter().for_each(|value| self.values.push(*value)),

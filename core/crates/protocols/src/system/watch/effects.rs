@@ -20,7 +20,7 @@ impl Effects {
             Report::Effect(stamp, effect) => {
                 let known = self.0.len();
                 let first = *self.0.or_insert((stamp.0, effect), (case.node, case.now_us));
-                let earlier = Some(first).filter(|_| self.0.len() == known);
+                let earlier = (self.0.len() == known).then_some(first);
                 books.note_effect(earlier.is_some(), case);
                 Self::judge(stamp, earlier, case);
             }

@@ -251,7 +251,7 @@ impl Builder<'_> {
             Arrow {
                 from: message.from,
                 to: message.to,
-                since: Some(start).filter(|_| is_late && entry.kind != Kind::Send),
+                since: (is_late && entry.kind != Kind::Send).then_some(start),
                 label: message.label.clone(),
                 epoch_label: message.epoch_label.clone(),
                 epoch: message.epoch,

@@ -83,7 +83,7 @@ impl Transcript {
                 *end = (message.start + 1).max(*end);
             }
             let is_news = !self.is_routine(entry);
-            past.extend(Some(index).filter(|_| is_in_past && is_news && self.is_listed(entry)));
+            past.extend((is_in_past && is_news && self.is_listed(entry)).then_some(index));
             if past.len() == PAST_ROWS {
                 break;
             }

@@ -145,7 +145,7 @@ fn steps_of(causes: &Causes) -> impl Iterator<Item = (Step, &CauseStep)> {
     let all = &causes.steps[causes.steps.len().saturating_sub(STEPS_MAX)..];
     (1..).zip(all).map(move |(number, own)| {
         let is_violation = number == all.len();
-        let number = Some(number).filter(|_| !is_violation && all.len() > 2);
+        let number = (!is_violation && all.len() > 2).then_some(number);
         let [text, under] = [&own.text, &own.under].map(|it| shorten(it, SENTENCES_MAX));
         let is_necessary = own.necessary_line.is_some();
         (Step { number, is_violation, is_necessary, repeats_arrow: false, text, under }, own)

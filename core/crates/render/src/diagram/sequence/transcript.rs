@@ -280,7 +280,7 @@ impl Reader<'_> {
     /// Adds an event to its entry, and returns that entry if it has one.
     fn read(&mut self, id: EventId, event: &TraceEvent) -> Option<usize> {
         let is_known = |node: NodeId| node.index() < self.transcript.names.len();
-        let node = Some(event.node.0).filter(|_| is_known(event.node));
+        let node = is_known(event.node).then_some(event.node.0);
         let name = String::from(node.map_or("", |node| self.transcript.name(node)));
         let cause = self.transcript.entry_of(event.cause);
         let step = cause.filter(|&it| self.transcript.entries[it].time_us == event.time_us);
