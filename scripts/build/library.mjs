@@ -23,6 +23,10 @@ const ENTRIES = ["index", "markdown-it", "remark", "vitepress"];
 /** The files of the site that the player's folder needs too. */
 const FROM_SITE = ["licences.txt", "one-file.html"];
 
+/** Vite's helpers, without the preloading. The second is for an import whose result is wrapped in a function. */
+const PLAIN_HELPERS = `export const __vitePreload = (load) => load();
+export const __vitePreloadThunk = (load) => load().then((thunk) => thunk?.());`;
+
 /**
  * Vite puts a helper around each `import()` that asks the browser for other parts at the same time, by
  * addresses that webpack cannot read. A bundler of the page that the package is for does that itself.
@@ -31,10 +35,7 @@ const FROM_SITE = ["licences.txt", "one-file.html"];
 const plainImports = {
   name: "plain-imports",
   enforce: "pre",
-  load: (id) =>
-    id.endsWith("vite/preload-helper.js")
-      ? "export const __vitePreload = (load) => load();"
-      : undefined,
+  load: (id) => (id.endsWith("vite/preload-helper.js") ? PLAIN_HELPERS : undefined),
   generateBundle: {
     order: "post",
     handler(_options, bundle) {
