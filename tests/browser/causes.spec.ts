@@ -55,7 +55,7 @@ for (const [name, viewport] of variants([
 
 test("the steps do not outlive a change of the scenario @long", async ({ page }) => {
   await openAt(page, "ack-before-work", VIOLATION_US);
-  await button(page, BUG).click();
+  await button(page, /^Step \d: .*acknowledges m1.* At 162 ms\.$/).click();
   await expect.poll(() => timeOf(page)).toBe(162_000);
   await button(page, /^Crash/)
     .first()

@@ -73,9 +73,10 @@ export class LiveStage extends Stage {
     return { x: box.left + point.x * this.scale, y: box.top + point.y * this.scale };
   }
 
-  /** A node's accessible name, such as "n3, leader of term 1, running". */
+  /** A node's label, such as "n3, leader of term 1, running". */
   label(name: string): string {
-    return this.#node(name)?.getAttribute("aria-label") ?? name;
+    const g = this.#node(name);
+    return (g && this.labels.get(g)) ?? name;
   }
 
   /** Where a message's dot is, in the page's coordinates. */

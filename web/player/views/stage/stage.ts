@@ -2,6 +2,7 @@
 // new markup. `live-stage.ts` adds interaction.
 
 import type { Group, Picture, SignDrawing } from "../../../engine/interface.js";
+import { buttonName, drawnTexts } from "./button-name.js";
 import { MovingCanvas } from "./canvas.js";
 import type { Moment } from "./canvas.js";
 import type { Message } from "./flight.js";
@@ -35,6 +36,8 @@ export class Stage {
   /** By drawing and key. */
   protected readonly groups = new Map<string, SVGGElement>();
   protected readonly canvas: MovingCanvas;
+  /** The label that the engine last gave each group. */
+  protected readonly labels = new WeakMap<SVGGElement, string>();
   /** The markup that each group was last given. */
   readonly #markup = new WeakMap<SVGGElement, string>();
   #late: Group[] = [];
@@ -156,14 +159,20 @@ export class Stage {
     this.#late = [];
     for (const group of groups) {
       const g = this.#group(group);
-      if (group.label !== "" && group.label !== g.getAttribute("aria-label"))
-        g.setAttribute("aria-label", group.label);
-      if (this.#markup.get(g) === group.svg) continue;
-      this.#markup.set(g, group.svg);
-      morphMarkup(g.querySelector<SVGGElement>(":scope > .body") ?? g, group.svg);
-      this.#keepReadable(g);
+      if (this.#markup.get(g) !== group.svg) {
+        this.#markup.set(g, group.svg);
+        morphMarkup(g.querySelector<SVGGElement>(":scope > .body") ?? g, group.svg);
+        this.#keepReadable(g);
+      }
+      if (group.label !== "") this.#name(g, group.label);
     }
     return groups.length > 0;
+  }
+
+  #name(g: SVGGElement, label: string): void {
+    this.labels.set(g, label);
+    const name = g.getAttribute("role") === "button" ? buttonName(label, drawnTexts(g)) : label;
+    if (name !== g.getAttribute("aria-label")) g.setAttribute("aria-label", name);
   }
 
   /** When the ring and log table shrinks, its text stays large enough to read. */

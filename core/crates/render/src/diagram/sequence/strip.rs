@@ -1,6 +1,6 @@
 //! The row of sentences under a figure, which tells the steps of a violation and opens the sequence.
 
-use super::{BADGE_RADIUS, Step, TITLE, steps_of};
+use super::{BADGE_RADIUS, Step, TITLE, instant_text, steps_of};
 use crate::Group;
 use crate::diagram::figure::paint::rect;
 use crate::diagram::figure::words::Words;
@@ -25,6 +25,13 @@ fn two_lines(text: &str) -> f64 {
     widths.find(|&it| wrap(SENTENCE, text, it).len() <= 2).unwrap_or(2.0 * least)
 }
 
+/// A step's accessible name. Its number and its text are side by side, as they are drawn.
+fn label_of(step: &Step, time_us: u64) -> String {
+    let number = step.number.map_or(String::new(), |it| format!("Step {it}: "));
+    let sentences = format!("{} {}", step.text, step.under);
+    format!("{number}{} At {}.", sentences.trim_end(), instant_text(time_us))
+}
+
 /// The title and as many whole steps as fit. Faults give way first, and then the earliest steps. Each is a group whose key begins with
 /// `step:`, and which has a `g.hb-step` with a `data-time`.
 pub(crate) fn groups(causes: &Causes, drawing: &'static str, top: f64, width: f64) -> Vec<Group> {
@@ -43,14 +50,15 @@ pub(crate) fn groups(causes: &Causes, drawing: &'static str, top: f64, width: f6
     };
     let steps: Vec<(Step, _)> = steps_of(causes).filter(|(it, _)| !it.is_violation).collect();
     let about = match steps.len() {
-        0 | 1 => "The sequence ›".into(),
-        count => format!("All {count} steps ›"),
+        0 | 1 => "The sequence".into(),
+        count => format!("All {count} steps"),
     };
+    let label = format!("{TITLE}: {about}");
+    let about = format!("{about} ›");
     let title =
         Words::default().with(Style::SMALL_BOLD, TITLE, width).with(Style::NOTE, &about, width);
     let mut left = margin + title.size[0];
     let violated_us = causes.steps.last().map_or(0, |it| it.time_us);
-    let label = format!("{TITLE}: open the sequence");
     let mut groups = alloc::vec![group("all".into(), label, violated_us, [margin, left], &|ink| {
         write(ink, &title, margin);
     })];
@@ -69,7 +77,7 @@ pub(crate) fn groups(causes: &Causes, drawing: &'static str, top: f64, width: f6
     }
     for (position, step, own, words) in shown {
         let (start, end) = (left + GAP, left + GAP + INDENT + words.size[0]);
-        let label = step.sentence(own.time_us);
+        let label = label_of(step, own.time_us);
         groups.push(group(format!("{position}"), label, own.time_us, [start, end], &|ink| {
             step.draw_badge(ink, (start + BADGE_RADIUS, top + (HEIGHT + 1.0) / 2.0));
             write(ink, &words, start + INDENT);
