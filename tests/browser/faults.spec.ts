@@ -202,7 +202,7 @@ test("a node's faults are drawn, included in its label, and explained on hover @
   await apply(page, "suspend n1", "disk n4 slow by 20ms", "step n3 by -5s", "loss n1->n2 20%");
   const node = (name: string) => page.locator(`[data-node="${name}"]`);
   await expect(node("n1")).toHaveAttribute("aria-label", /paused, suspended$/);
-  await expect(node("n4")).toHaveAttribute("aria-label", /disk slow by 20ms$/);
+  await expect(node("n4")).toHaveAttribute("aria-label", /disk slow by 20ms, running$/);
   await expect(node("n3")).toContainText("wall clock -5s");
   await expect(page.locator(`.ring [data-key="notes"]`)).toContainText("loss 20%");
   await expect(node("n1")).toContainText("suspended");

@@ -69,7 +69,7 @@ test("the engine loads even if the server sends the wrong content type @long", a
     route.fulfill({ response: await route.fetch(), contentType: "application/octet-stream" }),
   );
   await openPage(page);
-  await expect(page.getByRole("button", { name: /^n1, / })).toBeVisible();
+  await expect(page.getByRole("button", { name: /\bn1, / })).toBeVisible();
 });
 
 test("a play command given during loading survives the warning about a different digest @long", async ({
@@ -93,7 +93,7 @@ test("the view that was requested last is shown, even if another finishes loadin
     player.show("stage");
   });
   await release();
-  await expect(page.getByRole("button", { name: /^n1, / })).toBeVisible();
+  await expect(page.getByRole("button", { name: /\bn1, / })).toBeVisible();
   await idle(page);
   await expect(page.locator(".ring")).toBeVisible();
 });
@@ -107,7 +107,7 @@ for (const retry of variants(["button", "address"]))
     await page.unroute(ANY_ENGINE);
     if (retry === "button") await page.getByRole("button", { name: "Try again" }).click();
     else await page.evaluate(() => (location.hash = "#forgotten-vote"));
-    await expect(page.getByRole("button", { name: /^n1, / })).toBeVisible();
+    await expect(page.getByRole("button", { name: /\bn1, / })).toBeVisible();
   });
 
 test("a panic shows its message and location, and the scenario is kept", async ({ page }) => {

@@ -120,7 +120,7 @@ test("a solved task is exported, imported elsewhere, and verified for the teache
   await other.getByRole("link", { name: /^For teachers:/ }).click();
   await choose(other, "Choose files", file);
   await expect(
-    other.getByRole("button", { name: /^Zoë Ada, Whole course: 1 of \d+ verified$/ }),
+    other.getByRole("button", { name: /^Zoë Ada, Whole course: 1\/\d+$/ }),
   ).toBeVisible();
 });
 
@@ -199,11 +199,11 @@ test("the teachers' table distinguishes right answers from given solutions, chea
   await expect(page.getByRole("alert")).toContainText("“cut.json” cannot be used. It is cut off");
   await expect(page.getByRole("status")).toHaveText("Replayed 5 tasks", { timeout: 120_000 });
   const total = (name: string) => page.getByRole("button", { name: `${name}, Whole course` });
-  await expect(total("Ada")).toHaveAccessibleName(/: 2 of \d+ verified\. Has caveats$/);
-  await expect(total("Bob")).toHaveAccessibleName(
+  await expect(total("Ada")).toHaveAccessibleDescription(/^2 of \d+ verified\. Has caveats$/);
+  await expect(total("Bob")).toHaveAccessibleDescription(
     /0 of .*Ran the solution: 1. Claimed without proof: 1$/,
   );
-  await expect(total(eve)).toHaveAccessibleName(/0 of .*Failed on replay: 2$/);
+  await expect(total(eve)).toHaveAccessibleDescription(/0 of .*Failed on replay: 2$/);
   await expect(page.locator(".teachers img")).toHaveCount(0);
 
   await total(eve).click();
@@ -224,7 +224,7 @@ test("the teachers' table distinguishes right answers from given solutions, chea
 
   await page.getByRole("combobox", { name: "Chapter" }).selectOption({ index: 1 });
   await expect(
-    page.getByRole("button", { name: `Ada, ${DETECTOR.lesson.title}: 1 of` }),
+    page.getByRole("button", { name: `Ada, ${DETECTOR.lesson.title}: 1/` }),
   ).toBeVisible();
   const csv = (await downloaded(page, "CSV by task")).buffer.toString().split("\r\n");
   expect(csv).toHaveLength(3 * tasks.filter(({ task }) => isScored(task)).length + 2);
@@ -318,9 +318,7 @@ test("an assignment is a link, the table scores it, and the command writes the s
   await expect(page.getByRole("heading", { name: /^Results of/ })).toBeVisible();
   await choose(page, "Choose files", ...files);
   await expect(page.getByText("Replayed 45 tasks")).toBeVisible({ timeout: 120_000 });
-  await expect(
-    page.getByRole("button", { name: /Whole assignment: 7 of \d+ verified/ }),
-  ).toBeVisible();
+  await expect(page.getByRole("button", { name: /Whole assignment: 7\/\d+/ })).toBeVisible();
   await expect(page.locator(".polls summary")).toHaveText([/Raft.*0 of 1 right/s, /Sagas/]);
   await expectAccessible(page);
   for (const [label, table] of [

@@ -155,7 +155,7 @@ export async function checkNpm(...source) {
   checkCommand(folder, npx);
   checkJavaScript(folder, npx);
   await served(folder, npx, async (page) => {
-    await page.getByRole("button", { name: /^n1, / }).waitFor();
+    await page.getByRole("button", { name: /\bn1, / }).waitFor();
     const tag = `<happens-before><pre>${TEXT}</pre></happens-before>`;
     await page.route("**/host.html", (route) =>
       route.fulfill({

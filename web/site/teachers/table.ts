@@ -42,14 +42,18 @@ export function tableTemplate(
     const words = [tallyText(tally), ...(hasCaveats ? [texts.hasCaveats] : [])].join(". ");
     const isSelected = selected?.learner === learner && selected.column === column;
     const others = STATUSES.filter((status) => status !== "verified" && tally[status] > 0);
+    const score = `${tally.verified}/${tally.all}${hasCaveats ? "*" : ""}`;
+    // The name has what is shown, for voice control, and the description explains it.
+    const shown = [score, ...others.map((status) => `${SYMBOLS[status]} ${tally[status]}`)];
     return html`<td>
       <button
-        aria-label=${texts.cellLabel(learner.name, column.title, words)}
+        aria-label=${texts.cellLabel(learner.name, column.title, shown.join(", "))}
+        aria-description=${words}
         aria-current=${isSelected}
         @click=${() => select({ learner, column })}
       >
         <span class=${tally.verified === tally.all ? "complete" : tally.verified > 0 ? "" : "dim"}
-          >${tally.verified}/${tally.all}${hasCaveats ? "*" : ""}</span
+          >${score}</span
         >
         ${others.map((status) => statusTemplate(status, tally[status]))}
       </button>
