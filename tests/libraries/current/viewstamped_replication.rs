@@ -152,5 +152,5 @@ fn a_primary_panics_after_a_view_change() {
     let test = Harness::<WithClients<Server>>::new("viewstamped-replication");
     let test = test.chaos(5..=5, "partition pause clock link").shrinking(Duration::ZERO);
     let failure = test.try_run().expect_err("it panics");
-    assert!(failure.statement.contains("Out of bounds access"), "{failure}");
+    assert!(failure.statement.contains("out of bounds access"), "{failure}");
 }
