@@ -140,8 +140,8 @@ const TOOLS = {
     page: "src/page.md",
     site: "dist",
     install: npm,
-    build: (folder) => [...node(folder, "astro/astro.js"), "build"],
-    serve: (folder, port) => [...node(folder, "astro/astro.js"), "dev", "--port", port],
+    build: (folder) => [...node(folder, "astro/bin/astro.mjs"), "build"],
+    serve: (folder, port) => [...node(folder, "astro/bin/astro.mjs"), "dev", "--port", port],
   },
   react: {
     page: "page.md",
