@@ -51,10 +51,11 @@ runs:
       shell: bash
       working-directory: ${{ github.action_path }}
       run: |
-        if node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2> /dev/null; then
-          npm run build:quickjs
+        if node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2> /dev/null; then
+          # A runner's default Node may be older than this project requires, but it is enough for this step.
+          npm_config_engine_strict=false npm run build:quickjs
         else
-          echo "::warning::Scenarios with JavaScript nodes cannot be judged, because this runner lacks Node 26 or later. Run actions/setup-node first."
+          echo "::warning::Scenarios with JavaScript nodes cannot be judged, because this runner lacks Node 20 or later. Run actions/setup-node first."
         fi
         cargo install --force --locked --profile quick --path cli --root "$RUNNER_TEMP/happens-before"
     # The problem matcher turns each error into an annotation on its line.
