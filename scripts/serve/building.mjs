@@ -37,6 +37,12 @@ export function buildingPlugin(background) {
       // Vite's scan for dependencies skips an id that begins like this.
       return "scan" in options && options.scan ? `\0${id}` : id;
     },
+    // Vite refuses to give the URL of a file that does not exist yet.
+    load(id) {
+      const [, file, name] = /^(.*\/generated\/(.+))\?url$/.exec(id) ?? [];
+      if (file === undefined || existsSync(file)) return undefined;
+      return `export default ${JSON.stringify(`${this.environment.config.base}generated/${name}`)};`;
+    },
     configureServer({ middlewares }) {
       middlewares.use("/__build", (request, response) => {
         if (request.url?.endsWith("?start")) background.start();
