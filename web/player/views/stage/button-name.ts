@@ -13,10 +13,14 @@ export const drawnTexts = (g: SVGGElement): string[] =>
     Array.from(childNodes, ({ textContent }) => textContent).join(" "),
   );
 
-/** The engine's label, if it contains the drawn texts. Otherwise those texts come first, and then
- * the parts of the label that add to them. */
+/** The engine's label, if it contains the drawn texts and they begin in its first part. Otherwise those
+ * texts come first, and then the parts of the label that add to them. So a node that is drawn as "Oslo"
+ * is called that first, whether it is running or down. */
 export function buttonName(label: string, drawn: readonly string[]): string {
   const shown = drawn.filter((text) => wordsOf(text).trim() !== "").join(", ");
-  if (shown === "" || contains(label, shown)) return label;
-  return [shown, ...label.split(", ").filter((part) => !contains(shown, part))].join(", ");
+  if (shown === "") return label;
+  const parts = label.split(", ");
+  const [firstWord = ""] = wordsOf(shown).trim().split(" ");
+  if (contains(label, shown) && contains(parts[0] ?? "", firstWord)) return label;
+  return [shown, ...parts.filter((part) => !contains(shown, part))].join(", ");
 }
