@@ -13,9 +13,8 @@ export const drawnTexts = (g: SVGGElement): string[] =>
     Array.from(childNodes, ({ textContent }) => textContent).join(" "),
   );
 
-/** The engine's label, if it contains the drawn texts and they begin in its first part. Otherwise those
- * texts come first, and then the parts of the label that add to them. So a node that is drawn as "Oslo"
- * is called that first, whether it is running or down. */
+/** Starts the name with the drawn texts, so that it sounds like the same button after a crash. The rest of
+ * the engine's label follows. A label that already starts with them, such as "Step 1: A reads x", is kept. */
 export function buttonName(label: string, drawn: readonly string[]): string {
   const shown = drawn.filter((text) => wordsOf(text).trim() !== "").join(", ");
   if (shown === "") return label;
