@@ -16,7 +16,7 @@ import { basename, join, resolve } from "node:path";
 import { output } from "../lib/stages.mjs";
 import { quantile } from "./tracing.mjs";
 
-const MODULE = "github.com/anishathalye/porcupine@v1.3.0";
+const MODULE = "github.com/anishathalye/porcupine@v1.3.1";
 const ROUNDS = 3;
 const OURS = "run --quiet --release --package happens-before-bench -- files --json --files";
 const THEIRS = "test -run ^$ -cpu 1 -benchtime 3x -bench ^Benchmark(EtcdJepsen|Kv[0-9])";
