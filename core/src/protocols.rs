@@ -4,7 +4,7 @@
 pub use crate::released::protocols::*;
 pub use crate::world::Registered;
 pub use happens_before_protocols::common::{channel, epoch_log, files};
-pub use happens_before_protocols::kit::{client, unit as errand};
+pub use happens_before_protocols::kit::client;
 pub use happens_before_protocols::{
     DECLARATIONS, FOLDERS, Folder, PROFILES, PROTOCOLS, Profile, VOCABULARIES, find, profile,
 };

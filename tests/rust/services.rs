@@ -9,7 +9,7 @@ use happens_before::process::{
     BootError, Context, NodeId, NodeStatus, Process, RequestId, Role as Kind, Stored, Wire, WriteId,
 };
 use happens_before::protocols::Registered;
-use happens_before::protocols::client::{Client, Patience, Said, Served};
+use happens_before::protocols::client::{Client, ClientReply, RetryPolicy, Served};
 use happens_before::run::Run;
 use happens_before::scenario::ast::OperationCall;
 use happens_before::view::Status;
@@ -23,7 +23,7 @@ struct Store;
 enum Message {
     Ask(RequestId, Command),
     Store(NodeId, RequestId, Command),
-    Back(RequestId, Said<Answer>),
+    Back(RequestId, ClientReply<Answer>),
 }
 
 impl Wire for Message {
@@ -64,7 +64,7 @@ impl Process for Node {
         disk: &mut dyn Iterator<Item = Stored<'_, Command>>,
     ) -> Result<Self, BootError> {
         use happens_before::machine::Machine;
-        let patience = Patience { retry_us: 200_000, pause_us: 50_000, tries: 3 };
+        let policy = RetryPolicy { retry_us: 200_000, pause_us: 50_000, tries: 3 };
         Ok(match cx.role() {
             Kind::Server => Node::Server,
             Kind::Service => {
@@ -78,7 +78,7 @@ impl Process for Node {
                 Node::Storage(machine, applied)
             }
             Kind::Client => {
-                Node::Client(Client::new(NodeId(cx.client_index() % cx.servers()), patience))
+                Node::Client(Client::new(NodeId(cx.client_index() % cx.servers()), policy))
             }
         })
     }
@@ -94,7 +94,7 @@ impl Process for Node {
                 let at = cx.write(command.clone());
                 *applied += 1;
                 cx.applied(*applied, Some(*id));
-                let answer = Said::Result(machine.apply(command));
+                let answer = ClientReply::Result(machine.apply(command));
                 cx.send(*client, Message::Back(*id, answer), at);
             }
             (Node::Client(client), Message::Back(id, said)) => client.on_reply(from, *id, said, cx),

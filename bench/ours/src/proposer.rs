@@ -10,7 +10,7 @@ use happens_before::language::OperationCall;
 use happens_before::process::{
     BootError, Context, DiskEvent, Effect, EffectOf, NodeId, NodeStatus, Process, RequestId, Stored,
 };
-use happens_before::protocols::client::Said;
+use happens_before::protocols::client::ClientReply;
 use happens_before::protocols::raft::{self, Config, Raft, Timer};
 use happens_before::world::{Kernel, Protocol, Setup};
 use std::marker::PhantomData;
@@ -46,7 +46,9 @@ impl Proposer {
     fn hand_on(&mut self, cx: &mut Context<Self>) {
         for effect in self.effects.drain(..) {
             match effect {
-                Effect::Send { message: Message::Reply(_, Said::Result(Applied)), .. } => {
+                Effect::Send {
+                    message: Message::Reply(_, ClientReply::Result(Applied)), ..
+                } => {
                     self.answered += 1;
                 }
                 Effect::Send { to, message, after } => cx.send(to, message, after),

@@ -4,7 +4,7 @@ use crate::checksum::{Applied, Checksum, Payload};
 use crate::{Cluster, Ticking};
 use happens_before::host::Host;
 use happens_before::process::{DiskEvent, Effect, EffectOf, NodeId, Process, RequestId, WriteId};
-use happens_before::protocols::client::Said;
+use happens_before::protocols::client::ClientReply;
 use happens_before::protocols::raft::{self, Config, Raft, Record, Timer};
 use happens_before::world::{Protocol, Setup};
 use std::collections::VecDeque;
@@ -143,7 +143,10 @@ impl Ticking for Server {
                 match effect {
                     // Commands are proposed by a direct call, so replies bypass the network too. As
                     // with the peer libraries, only messages between servers go through it.
-                    Effect::Send { message: Message::Reply(id, Said::Result(Applied)), .. } => {
+                    Effect::Send {
+                        message: Message::Reply(id, ClientReply::Result(Applied)),
+                        ..
+                    } => {
                         self.answered += 1;
                         assert_eq!(id.number, self.answered, "commands are answered in order");
                     }

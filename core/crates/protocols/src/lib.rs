@@ -20,7 +20,6 @@ pub mod kit;
 #[cfg(test)]
 #[path = "../../../../tests/rust/play.rs"]
 mod play;
-mod released;
 #[cfg(test)]
 #[path = "../../../../tests/rust/test_seeds.rs"]
 mod test_seeds;

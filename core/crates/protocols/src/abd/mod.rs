@@ -17,7 +17,6 @@ mod tests;
 mod why_not;
 
 pub use self::client::{Client, Open};
-pub use crate::released::abd_kind as kind;
 pub use check::Invariants;
 pub use declare::Config;
 pub use message::{Content, Message, Phase, Record, Round, Tag};

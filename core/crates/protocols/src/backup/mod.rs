@@ -14,7 +14,6 @@ mod situation;
 mod tests;
 mod why_not;
 
-pub use crate::released::backup_kind as kind;
 pub use check::Invariants;
 pub use declare::{Config, Mode};
 pub use message::{Append, Appended, Message, Outcome, Record, Status};

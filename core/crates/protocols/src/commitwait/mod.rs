@@ -22,8 +22,6 @@ mod tests;
 mod why_not;
 
 pub use self::client::Client;
-#[doc(hidden)]
-pub use crate::released::commitwait::*;
 pub use check::Invariants;
 pub use declare::Config;
 pub use message::{Answer, Anything, Found, Message, Record, Transaction, Version, Wish};

@@ -21,7 +21,6 @@ mod why_not;
 mod wire;
 
 pub use self::client::Client;
-pub use crate::released::dynamo_kind as kind;
 pub use check::Invariants;
 pub use declare::{FullConfig, Quorum};
 pub use message::{Message, Objects, Op, Record};

@@ -14,8 +14,6 @@ mod situation;
 mod tests;
 mod why_not;
 
-#[doc(hidden)]
-pub use crate::released::generals::*;
 pub use check::Invariants;
 pub use declare::Config;
 

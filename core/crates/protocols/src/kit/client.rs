@@ -173,9 +173,6 @@ impl<P: ClientProtocol> Actor<P> for Client<P> {
     }
 }
 
-#[doc(hidden)]
-pub use {ClientReply as Said, RetryPolicy as Patience};
-
 /// The part of [`ClientProtocol`] that a [`Client`] itself needs. Implement it instead if an actor
 /// of your own contains the client, and calls its `on_request`, `on_reply` and `on_retry`.
 pub trait Served: Process {

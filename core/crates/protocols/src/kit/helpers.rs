@@ -30,32 +30,13 @@ use core::fmt::Display;
 pub trait Emit {
     /// Begins an event of this kind. Add the details that it has, and end with
     /// [`emit`](EventBuilder::emit).
-    #[inline]
-    fn event<E: Declared<Row = EventKind>>(&mut self, kind: E) -> EventBuilder<'_, Self, E> {
-        EventBuilder { cx: self, kind, peer: None, epoch: 0, index: 0 }
-    }
-
-    /// Records an event with all its details in one call.
-    #[deprecated(note = "write `cx.event(kind).peer(node).epoch(term).index(index).emit()`")]
-    fn emit<E: Declared<Row = EventKind>>(
-        &mut self,
-        event: E,
-        peer: Option<NodeId>,
-        epoch: u64,
-        index: u64,
-    );
+    fn event<E: Declared<Row = EventKind>>(&mut self, kind: E) -> EventBuilder<'_, Self, E>;
 }
 
 impl<P: Process> Emit for Context<'_, P> {
     #[inline]
-    fn emit<E: Declared<Row = EventKind>>(
-        &mut self,
-        event: E,
-        peer: Option<NodeId>,
-        epoch: u64,
-        index: u64,
-    ) {
-        self.mark(event.position(), peer, epoch, index);
+    fn event<E: Declared<Row = EventKind>>(&mut self, kind: E) -> EventBuilder<'_, Self, E> {
+        EventBuilder { cx: self, kind, peer: None, epoch: 0, index: 0 }
     }
 }
 
@@ -70,7 +51,7 @@ pub struct EventBuilder<'a, C: ?Sized, E> {
     index: u64,
 }
 
-impl<C: Emit + ?Sized, E: Declared<Row = EventKind>> EventBuilder<'_, C, E> {
+impl<P: Process, E: Declared<Row = EventKind>> EventBuilder<'_, Context<'_, P>, E> {
     /// The other node that the event concerns. Captions show it as `{from}` or `{to}`.
     #[inline]
     pub fn peer(self, peer: impl Into<Option<NodeId>>) -> Self {
@@ -93,8 +74,7 @@ impl<C: Emit + ?Sized, E: Declared<Row = EventKind>> EventBuilder<'_, C, E> {
     /// Records the event.
     #[inline]
     pub fn emit(self) {
-        #[allow(deprecated, reason = "it is the one method that every implementation provides")]
-        self.cx.emit(self.kind, self.peer, self.epoch, self.index);
+        self.cx.mark(self.kind.position(), self.peer, self.epoch, self.index);
     }
 }
 

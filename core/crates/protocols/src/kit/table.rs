@@ -145,7 +145,7 @@ macro_rules! table {
 /// }
 ///
 /// fn grant_vote<P: Process>(candidate: NodeId, term: u64, cx: &mut Context<P>) {
-///     cx.emit(Event::Vote, Some(candidate), term, 0);
+///     cx.event(Event::Vote).peer(candidate).epoch(term).emit();
 /// }
 ///
 /// assert_eq!(Event::TABLE[1].name, "elected");

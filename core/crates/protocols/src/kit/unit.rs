@@ -6,13 +6,6 @@ use crate::machine::{Machine, Text};
 use alloc::string::{String, ToString};
 use core::fmt::{self, Display};
 
-/// The older name of [`NoMachine`].
-#[doc(hidden)]
-pub use NoMachine as Errands;
-/// The older name of [`UnitRequest`].
-#[doc(hidden)]
-pub use UnitRequest as Errand;
-
 /// A client operation that has no result but [`Done`], such as `broadcast hello`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct UnitRequest {

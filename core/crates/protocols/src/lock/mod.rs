@@ -20,7 +20,6 @@ mod tests;
 mod why_not;
 
 pub use self::client::{Client, Held, Phase};
-pub use crate::released::lock_kind as kind;
 pub use check::Invariants;
 pub use message::{Ask, Holding, Message, Record, Told, Turn};
 pub use rules::{Rule, Rules};

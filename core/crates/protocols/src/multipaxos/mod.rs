@@ -15,7 +15,6 @@ mod situation;
 mod tests;
 mod why_not;
 
-pub use crate::released::multipaxos_kind as kind;
 pub use check::Invariants;
 pub use log::{Log, Slot};
 pub use message::{Accept, Ballot, Message, Record, Value, Vote};

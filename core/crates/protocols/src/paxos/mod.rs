@@ -16,7 +16,6 @@ mod situation;
 mod tests;
 mod why_not;
 
-pub use crate::released::paxos_kind as kind;
 pub use check::Invariants;
 pub use declare::Config;
 pub use machine::{Chosen, Decree, Propose};

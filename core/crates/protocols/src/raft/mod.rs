@@ -18,7 +18,6 @@ mod snapshot;
 mod tests;
 mod why_not;
 
-pub use crate::released::raft_kind as kind;
 pub use check::Invariants;
 pub use configuration::Configuration;
 pub use declare::Config;

@@ -25,7 +25,7 @@ mod situation;
 mod tests;
 mod wire;
 
-pub use declare::{Config, Config as Configs};
+pub use declare::Config;
 pub use message::{Call, Counter, Key, Message, Record, Total};
 pub use rules::{Rule, Rules};
 
