@@ -1,7 +1,6 @@
 //! What the protocol declares: parameters, states, events, checks and promises.
 
 use super::message::Kind;
-use super::rules::BUGS;
 use super::{Rule, Rules};
 use crate::kit::Synchrony::Asynchronous;
 use crate::kit::*;
@@ -130,7 +129,7 @@ pub(super) const DECLARATION: Declaration = Declaration {
     events: Event::TABLE,
     parameters: Config::TABLE,
     operations: Op::TABLE,
-    bugs: BUGS,
+    bugs: Rule::TABLE,
     checks: Invariant::TABLE,
     promises: &[
         Invariant::NoCreation.promised(&[], Asynchronous),

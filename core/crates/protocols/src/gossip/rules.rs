@@ -2,7 +2,7 @@
 //! Section numbers refer to Demers et al., "Epidemic Algorithms for Replicated Database
 //! Maintenance" (1987).
 
-use crate::kit::{self, Bug, bug, rules};
+use crate::kit::{self, bug, rules};
 
 /// The rules that are on in a run.
 pub type Rules = kit::Rules<Rule>;
@@ -38,21 +38,12 @@ rules! {
             "A restarted node counts from 1 again, so two updates get the same stamp.",
             "automerge/hypermerge#5: an actor's sequence numbers were issued twice",
         ),
+        /// Messages distinguish a tombstone from an empty value.
+        NullableValues = bug(
+            "tombstone-as-empty",
+            "Tell tombstones from empty values",
+            "The message format has no null, so a tombstone arrives as an empty value.",
+            "",
+        ),
     }
 }
-
-/// The rule that messages distinguish a tombstone from an empty value. It is a mask for
-/// [`Rules::has`], because callers may match on [`Rule`], which therefore cannot gain a variant.
-pub(super) const NULLABLE_VALUES: u32 = 1 << Rule::TABLE.len();
-
-pub(super) const BUGS: &[Bug] = &{
-    let tombstone_as_empty = bug(
-        "tombstone-as-empty",
-        "Tell tombstones from empty values",
-        "The message format has no null, so a tombstone arrives as an empty value.",
-        "",
-    );
-    let mut all = [Bug { rule: NULLABLE_VALUES, ..tombstone_as_empty }; Rule::TABLE.len() + 1];
-    all.split_at_mut(Rule::TABLE.len()).0.copy_from_slice(Rule::TABLE);
-    all
-};

@@ -3,7 +3,7 @@
 
 use super::declare::{Event, State};
 use super::message::{Call, Heard, Message, Record, Stamp, Update, Updates, matching};
-use super::rules::{NULLABLE_VALUES, Rule};
+use super::rules::Rule;
 use super::{Config, Configs, Exchange, Node, Stop, Timer};
 use crate::kit::*;
 use alloc::format;
@@ -278,7 +278,7 @@ impl Server {
                     .index(update.stamp.count)
                     .emit();
                 let mut update = update.clone();
-                if !self.config.rules.has(NULLABLE_VALUES) {
+                if !self.config.rules.is_on(Rule::NullableValues) {
                     update.value.get_or_insert_with(|| "".into());
                 }
                 self.store(&update, cx);

@@ -13,18 +13,13 @@ impl<R> Rules<R> {
     pub const fn without(off: u32) -> Self {
         Rules(!off, PhantomData)
     }
-
-    /// Whether any rule in this mask is on.
-    pub const fn has(self, mask: u32) -> bool {
-        self.0 & mask != 0
-    }
 }
 
 impl<R: Declared<Row = Bug>> Rules<R> {
     /// Whether the protocol follows this rule.
     #[inline]
     pub fn is_on(self, rule: R) -> bool {
-        self.has(1 << rule.position())
+        self.0 & (1 << rule.position()) != 0
     }
 }
 

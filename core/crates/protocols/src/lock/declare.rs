@@ -1,6 +1,6 @@
 //! What the lock service declares: parameters, states, messages, events, checks and promises.
 
-use super::{Config, Rules, signature};
+use super::{Config, Rule, Rules};
 use crate::common::files::OPERATIONS;
 use crate::kit::Field::{From, Index, Node, Term, To};
 use crate::kit::Synchrony::{Asynchronous, Synchronous};
@@ -271,7 +271,7 @@ pub(super) const DECLARATION: Declaration = Declaration {
     parameters: Parameters::TABLE,
     operations: OPERATIONS,
     orders: Admin::TABLE,
-    bugs: signature::BUGS,
+    bugs: Rule::TABLE,
     checks: Invariant::TABLE,
     promises: PROMISES,
     faults: FaultModel {

@@ -112,5 +112,12 @@ rules! {
              that do not exist.",
             "Known as a phantom deadlock",
         ),
+        /// Storage accepts only a token that the lock service has signed.
+        VerifySignatures = bug(
+            "unsigned-tokens",
+            "Sign the tokens",
+            "Fencing tokens are plain numbers, so storage accepts one that a client has invented.",
+            "",
+        ),
     }
 }

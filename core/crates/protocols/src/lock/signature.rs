@@ -4,29 +4,10 @@
 //! The message types are part of the released API and have no signature field, so the top bit of
 //! `attempt` marks a token as unsigned. Only the conversions of [`Attempt`] depend on this.
 
-use super::rules::Rule;
-use crate::kit::{Bug, bug};
-
 /// A lying client adds this to its token.
 pub(super) const INVENTED_LEAD: u64 = 100;
 /// Marks an unsigned token. Real attempt numbers never set it: `client-tries` is at most 1,000.
 const UNSIGNED: u64 = 1 << 63;
-
-/// The rule that storage verifies signatures. The released enum [`Rule`] cannot gain a variant.
-pub(super) const VERIFY_SIGNATURES: u32 = 1 << Rule::TABLE.len();
-
-/// The bugs of [`Rule`], followed by the one that switches [`VERIFY_SIGNATURES`] off.
-pub(super) const BUGS: &[Bug] = &{
-    let unsigned = bug(
-        "unsigned-tokens",
-        "Sign the tokens",
-        "Fencing tokens are plain numbers, so storage accepts one that a client has invented.",
-        "",
-    );
-    let mut all = [Bug { rule: VERIFY_SIGNATURES, ..unsigned }; Rule::TABLE.len() + 1];
-    all.split_at_mut(Rule::TABLE.len()).0.copy_from_slice(Rule::TABLE);
-    all
-};
 
 /// The decoded `attempt` field of a write, which storage echoes in a refusal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

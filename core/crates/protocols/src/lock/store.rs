@@ -3,7 +3,7 @@
 use super::declare::{Event, State};
 use super::rules::Rule;
 use super::signature::Attempt;
-use super::{Config, Message, Node, Record, Timer, signature};
+use super::{Config, Message, Node, Record, Timer};
 use crate::common::files::{self, Ask, Guard, Storage, Told};
 use crate::fencing::Token;
 use crate::kit::*;
@@ -45,7 +45,7 @@ impl Actor<Node> for Storage {
     ) -> Result<Self, BootError> {
         let mut storage = Storage::recover(guard(config), disk, file_record, cx)?;
         storage.verifies_signatures =
-            storage.checks_tokens() && config.rules.has(signature::VERIFY_SIGNATURES);
+            storage.checks_tokens() && config.rules.is_on(Rule::VerifySignatures);
         Ok(storage)
     }
 

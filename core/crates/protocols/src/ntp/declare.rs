@@ -1,8 +1,7 @@
 //! What the protocol declares: parameters, states, events, checks and its fault model.
 
-use super::Rules;
+use super::{Rule, Rules};
 use super::message::Kind;
-use super::strata::BUGS;
 use crate::kit::Field::{From, Index, Node, Value};
 use crate::kit::Synchrony::Asynchronous;
 use crate::kit::*;
@@ -150,7 +149,7 @@ pub(super) const DECLARATION: Declaration = Declaration {
     events: Event::TABLE,
     parameters: Config::TABLE,
     operations: Op::TABLE,
-    bugs: BUGS,
+    bugs: Rule::TABLE,
     checks: Invariant::TABLE,
     promises: PROMISES,
     faults: FaultModel {

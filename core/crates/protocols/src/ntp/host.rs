@@ -6,7 +6,7 @@ use super::declare::{Discipline, Event};
 use super::filter::{Filter, STAGES, Sample};
 use super::message::Message;
 use super::reply::Reply;
-use super::strata::{PASS_ROOT_ON, Reference, Root, UNSYNCHRONISED};
+use super::strata::{Reference, Root, UNSYNCHRONISED};
 use super::{Config, Node, Rule, Timer};
 use crate::kit::*;
 use happens_before_primitives::clocks::{Exchange, marzullo};
@@ -144,7 +144,7 @@ impl Host {
 
     /// Serves its own time to a host of the next stratum.
     pub(super) fn on_poll(&self, from: NodeId, number: u64, origin: u64, cx: &mut Context<Node>) {
-        let reference = self.reference.filter(|_| self.config.rules.has(PASS_ROOT_ON));
+        let reference = self.reference.filter(|_| self.config.rules.is_on(Rule::PassRootOn));
         let root = reference.map_or(Root::default(), |it| it.root_at((cx.now_us(), cx.wall_us())));
         let (received, stratum) = (cx.wall_us(), self.stratum());
         let reply = Reply { number, origin, received, transmitted: received, stratum, root };

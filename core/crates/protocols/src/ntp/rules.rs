@@ -61,5 +61,13 @@ rules! {
              step.",
             "RFC 5905, section 11.3: a step invalidates all earlier measurements",
         ),
+        /// A host that serves time passes its root delay and root dispersion on.
+        PassRootOn = bug(
+            "no-root-distance",
+            "Pass root delay and dispersion on",
+            "A host that serves time reports no root delay or dispersion, so the next stratum \
+             takes its clock to be exact.",
+            "RFC 5905, section 11.2.3: the system variables",
+        ),
     }
 }

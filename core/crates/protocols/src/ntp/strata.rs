@@ -2,27 +2,9 @@
 //! next (RFC 5905, sections 7.3 and 11.2.3).
 
 use super::filter::dispersion_us;
-use super::{Config, Rule};
+use super::Config;
 use crate::kit::*;
 use core::ops::Range;
-
-/// The rule that a host passes its root delay and dispersion on. The released enum [`Rule`] cannot
-/// gain a variant.
-pub(super) const PASS_ROOT_ON: u32 = 1 << Rule::TABLE.len();
-
-/// The bugs of [`Rule`], followed by the one that switches [`PASS_ROOT_ON`] off.
-pub(super) const BUGS: &[Bug] = &{
-    let hidden = bug(
-        "no-root-distance",
-        "Pass root delay and dispersion on",
-        "A host that serves time reports no root delay or dispersion, so the next stratum takes \
-         its clock to be exact.",
-        "RFC 5905, section 11.2.3: the system variables",
-    );
-    let mut all = [Bug { rule: PASS_ROOT_ON, ..hidden }; Rule::TABLE.len() + 1];
-    all.split_at_mut(Rule::TABLE.len()).0.copy_from_slice(Rule::TABLE);
-    all
-};
 
 /// The stratum of a host whose clock is not synchronised.
 pub(super) const UNSYNCHRONISED: u16 = 16;

@@ -1,8 +1,7 @@
 //! What the protocol declares: parameters, states, events, checks and promises.
 
-use super::Rules;
+use super::{Rule, Rules};
 use super::message::Kind;
-use super::schema::BUGS;
 use super::wire::VALUE_MAX;
 use crate::kit::Field::{From, Index, Node, To};
 use crate::kit::Synchrony::{Asynchronous, Synchronous};
@@ -99,7 +98,7 @@ pub(super) const DECLARATION: Declaration = Declaration {
     parameters: Config::TABLE,
     operations: Op::TABLE,
     orders: live_commands!(Config),
-    bugs: BUGS,
+    bugs: Rule::TABLE,
     checks: Invariant::TABLE,
     promises: &[
         // Without keys this also needs a network that never duplicates a request.

@@ -52,5 +52,34 @@ rules! {
             "The server replies before its disk has synced, so a crash loses a confirmed write.",
             "etcd#14370: a single-node cluster replied before the entry was on disk",
         ),
+        /// A server skips a field that its version does not know.
+        SkipUnknown = bug(
+            "reject-unknown-fields",
+            "Skip unknown fields",
+            "With `encoding protobuf`, an old server rejects a request that has a new field.",
+            "Protocol Buffers, Encoding: Message Structure",
+        ),
+        /// A server stores the fields that it does not know, so that a later version can read them.
+        KeepUnknown = bug(
+            "drop-unknown-fields",
+            "Preserve unknown fields",
+            "With `encoding protobuf`, an old server stores only the fields that it knows.",
+            "protobuf#272: proto3 dropped unknown fields until version 3.5",
+        ),
+        /// A field that a request lacks has its default value.
+        DefaultMissing = bug(
+            "required-field",
+            "Give a missing field its default",
+            "With `encoding protobuf`, a new server rejects a request that lacks the new field.",
+            "",
+        ),
+        /// A field has the same number in every version.
+        KeepNumbers = bug(
+            "renumber-fields",
+            "Keep each field's number",
+            "With `encoding protobuf`, version 2 gives the tip the amount's number, so each \
+             version misreads the other.",
+            "Protocol Buffers, Encoding: Message Structure",
+        ),
     }
 }

@@ -7,61 +7,6 @@ use super::wire::{self, WireField};
 use super::{Config, Rule, Rules};
 use crate::kit::*;
 
-/// The released enum [`Rule`] cannot gain variants, so these rules take the bits after its own.
-const SKIP_UNKNOWN: u32 = 1 << Rule::TABLE.len();
-const KEEP_UNKNOWN: u32 = SKIP_UNKNOWN << 1;
-const DEFAULT_MISSING: u32 = SKIP_UNKNOWN << 2;
-const KEEP_NUMBERS: u32 = SKIP_UNKNOWN << 3;
-
-const SCHEMA_BUGS: [Bug; 4] = [
-    Bug {
-        rule: SKIP_UNKNOWN,
-        ..bug(
-            "reject-unknown-fields",
-            "Skip unknown fields",
-            "With `encoding protobuf`, an old server rejects a request that has a new field.",
-            "Protocol Buffers, Encoding: Message Structure",
-        )
-    },
-    Bug {
-        rule: KEEP_UNKNOWN,
-        ..bug(
-            "drop-unknown-fields",
-            "Preserve unknown fields",
-            "With `encoding protobuf`, an old server stores only the fields that it knows.",
-            "protobuf#272: proto3 dropped unknown fields until version 3.5",
-        )
-    },
-    Bug {
-        rule: DEFAULT_MISSING,
-        ..bug(
-            "required-field",
-            "Give a missing field its default",
-            "With `encoding protobuf`, a new server rejects a request that lacks the new field.",
-            "",
-        )
-    },
-    Bug {
-        rule: KEEP_NUMBERS,
-        ..bug(
-            "renumber-fields",
-            "Keep each field's number",
-            "With `encoding protobuf`, version 2 gives the tip the amount's number, so each \
-             version misreads the other.",
-            "Protocol Buffers, Encoding: Message Structure",
-        )
-    },
-];
-
-/// The bugs of [`Rule`], followed by those of the interface.
-pub(super) const BUGS: &[Bug] = &{
-    let mut all = [SCHEMA_BUGS[0]; Rule::TABLE.len() + SCHEMA_BUGS.len()];
-    let (released, added) = all.split_at_mut(Rule::TABLE.len());
-    released.copy_from_slice(Rule::TABLE);
-    added.copy_from_slice(&SCHEMA_BUGS);
-    all
-};
-
 /// One version's definition of an addition.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Schema {
@@ -85,7 +30,7 @@ impl Config {
     pub(super) fn schema(&self) -> Option<Schema> {
         let (amount, tip) = match self.version {
             1 => (1, None),
-            _ if self.rules.has(KEEP_NUMBERS) => (1, Some(2)),
+            _ if self.rules.is_on(Rule::KeepNumbers) => (1, Some(2)),
             _ => (2, Some(1)),
         };
         self.is_encoded.then_some(Schema { version: self.version, amount, tip, rules: self.rules })
@@ -97,7 +42,7 @@ impl Schema {
     pub fn write(self, addition: &Addition) -> u64 {
         let field = |number, value| Some(WireField { number: number?, value: value? });
         let known = [field(Some(self.amount), addition.amount), field(self.tip, addition.tip)];
-        let unknown = addition.unknown.iter().filter(|_| self.rules.has(KEEP_UNKNOWN));
+        let unknown = addition.unknown.iter().filter(|_| self.rules.is_on(Rule::KeepUnknown));
         wire::encode(known.into_iter().flatten().chain(unknown.copied()))
     }
 
@@ -119,7 +64,7 @@ impl Schema {
 
     /// Without bugs, a server accepts every addition of either version.
     pub fn accepts(self, addition: &Addition) -> bool {
-        (addition.unknown.is_empty() || self.rules.has(SKIP_UNKNOWN))
-            && (!self.lacks_tip(addition) || self.rules.has(DEFAULT_MISSING))
+        (addition.unknown.is_empty() || self.rules.is_on(Rule::SkipUnknown))
+            && (!self.lacks_tip(addition) || self.rules.is_on(Rule::DefaultMissing))
     }
 }

@@ -18,7 +18,7 @@ const CAUGHT_BY: &[(&str, &str)] = &[
 
 #[test]
 fn random_runs_find_each_bug() {
-    assert_eq!(CAUGHT_BY.len(), crate::ntp::strata::BUGS.len());
+    assert_eq!(CAUGHT_BY.len(), crate::ntp::Rule::TABLE.len());
     for (bug, check) in CAUGHT_BY {
         let found = (0..200).find(|&seed| {
             let text = random_text_of("ntp", seed, &[bug.to_string()]);

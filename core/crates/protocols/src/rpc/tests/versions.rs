@@ -1,7 +1,6 @@
 //! Two versions of the interface: the bytes, and upgrades in every order.
 
 use crate::kit::{NodeId, RequestId, TraceEventKind, Wire};
-use crate::rpc::schema::BUGS;
 use crate::rpc::{Call, Message, Rule, Total, wire};
 use crate::testing::{diagram_after, field, play, random_runs_find, violated};
 use alloc::format;
@@ -76,7 +75,8 @@ fn the_picture_shows_the_field_that_the_server_does_not_know() {
 
 #[test]
 fn random_runs_find_each_bug_of_the_interface() {
-    random_runs_find("rpc", &BUGS[Rule::TABLE.len()..], 0..60);
+    let rules = [Rule::SkipUnknown, Rule::KeepUnknown, Rule::DefaultMissing, Rule::KeepNumbers];
+    random_runs_find("rpc", &rules.map(|rule| *rule.row()), 0..60);
 }
 
 #[test]
