@@ -1,9 +1,9 @@
 //! Scenarios written the way a newcomer would guess, and the limits at which a run stops.
 
 use crate::common::{GOOD, HOLDS, UNKNOWN, UNREADABLE, VIOLATED, call};
+use happens_before::language::{Mode, other_names};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
-use happens_before::scenario::{Mode, other_names};
 
 /// Requires an exit code, and some words on standard output or standard error.
 #[track_caller]

@@ -1,45 +1,48 @@
-//! Distributed protocols, and a deterministic simulator to run and break them in. The crate is
-//! `no_std` and does no I/O.
+//! Distributed protocols, and a deterministic simulator to run and break them in. A [`Run`] plays a
+//! *scenario*, a short text that contains its seed, so it gives the same events on every machine.
 //!
-//! # Layers
+//! ```
+//! use happens_before::run::{Conclusion, Run};
 //!
-//! From the bottom up; you can enter at any of them.
+//! let scenario = "protocol raft
+//!                 client c1 every 100ms put x
+//!                 at 900ms crash leader
+//!                 end 2s
+//!                 expect linearizable";
+//! let mut run = Run::new(scenario).expect("a valid scenario");
+//! run.finish();
+//! assert_eq!(run.claims().conclusion(), Conclusion::Holds);
+//! ```
 //!
-//! | Layer | Modules | What it gives you | Its crate |
-//! |---|---|---|---|
-//! | Data types | [`clocks`], [`quorum`], [`fencing`], [`detect`], [`crdt`], [`merkle`], [`machine`] | Plain values that need no simulator | `happens-before-primitives` |
-//! | History checkers | [`check::linear`], [`check::causal`], [`check::transactions`] | Consistency verdicts for any history | `happens-before-consistency` |
-//! | Simulator | [`process`], [`host`], [`declare`], [`language`], [`world`], [`faults`], [`check`], [`measure`] | Network, disks and clocks, driven by a seed, and checks during a run | `happens-before-sim` |
-//! | Pictures | [`picture`] | SVG of one instant, and space-time diagrams | `happens-before-render` |
-//! | Protocols | [`kit`], [`protocols`] | Raft, Paxos, Dynamo and others, each with bugs to switch on, and the kit to write more | `happens-before-protocols` |
-//! | Runs | [`run`], [`catalogue`], [`explore`], [`answers`], [`export`], [`recorded`] | A scenario becomes a run that can be stepped, rewound, judged, searched and exported | this one |
+//! | To | Use |
+//! |---|---|
+//! | Play a scenario | [`Run::new`], [`Run::finish`], [`Run::seek`] |
+//! | Learn whether it passed, and why not | [`Run::claims`], [`Run::verdicts`], [`Run::transcript`] |
+//! | Add a fault, or look at a node | [`Run::act`], [`Run::inspect`] |
+//! | Draw it | [`export::still()`] |
+//! | Write a protocol | The [`kit`], and the tutorial `docs/guides/write-a-protocol.md` |
+//! | Test your own code under faults | The crates `happens-before-test` and `happens-before-tokio` |
+//! | Edit a design, or ask about one | [`design`] |
+//! | Use a data type without the simulator | [`clocks`], [`quorum`], [`crdt`], [`merkle`], [`fencing`], [`detect`] |
 //!
-//! This crate re-exports the others, so most programs need only this one.
-//!
-//! To write a protocol of your own, start with the [`kit`] and the tutorial "Write a protocol"
-//! (`docs/guides/write-a-protocol.md`). The crate `happens-before-test` runs it under faults from
-//! `cargo test`.
+//! The crate is `no_std` and does no I/O. What these pages show keeps working, or `CHANGELOG.md` has
+//! the upgrade step. Hidden items serve our own tools, and may change in any release.
 //!
 //! # Features
 //!
-//! By default, and also with `default-features = false` alone, every protocol is built. To compile
-//! only what you use, turn the default features off and `select` on:
+//! By default every protocol is built. To compile only what you use, turn the default features off:
 //!
 //! ```toml
-//! happens-before = { git = "GIT_URL", default-features = false, features = ["select", "raft"] }
+//! happens-before = { git = "GIT_URL", default-features = false, features = ["raft"] }
 //! ```
 //!
-//! | Feature | Effect |
+//! | Feature | What it adds |
 //! |---|---|
-//! | `select` | Leaves out the protocols and the catalogue, except what the features below ask for |
 //! | `raft`, `paxos`, `primary-backup`, … | That protocol, by its name in scenarios, and any that it is built on |
 //! | `all-protocols` | Every protocol |
 //! | `catalogue` | The scenarios of the protocols that are built |
 //! | `whole` (default) | `all-protocols` and `catalogue` |
-//! | `serde` | `Serialize` for views and results, `Deserialize` for diagrams, and writing recordings |
-//!
-//! Cargo unifies the features of all crates in a build, so a library should name the protocols that
-//! it needs, and leave `select` to the application.
+//! | `serde` | `Serialize` for verdicts and reports |
 //!
 //! # Vector clocks tell cause from concurrency
 //!
@@ -76,22 +79,6 @@
 //! assert!(store.write(bobs, "from Bob").is_ok());
 //! assert!(store.write(anns, "from Ann").is_err());
 //! ```
-//!
-//! # A run of Raft
-//!
-//! ```
-//! use happens_before::run::Run;
-//!
-//! let scenario = "protocol raft
-//! nodes 3
-//! client c1 every 100ms put x
-//! at 900ms crash leader
-//! end 2s
-//! expect linearizable";
-//! let mut run = Run::new(scenario).expect("a valid scenario");
-//! assert!(run.finish().iter().all(|verdict| !verdict.fails));
-//! println!("{}", run.digest()); // the same on every machine
-//! ```
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;
@@ -100,33 +87,35 @@ extern crate self as happens_before;
 
 pub mod catalogue;
 pub mod design;
+#[doc(hidden)]
 pub mod explore;
 pub mod export;
 #[cfg(test)]
 #[path = "../../tests/rust/play.rs"]
 mod play;
 pub mod protocols;
+#[doc(hidden)]
 pub mod recorded;
-mod released;
 pub mod run;
 #[cfg(test)]
 #[path = "../../tests/rust/test_seeds.rs"]
 mod test_seeds;
 
-#[doc(hidden)]
-pub use design::{answers, edit as design_edit};
-
 #[doc(inline)]
-pub use happens_before_primitives::{
-    chunks, clocks, crdt, detect, draw, fencing, machine, merkle, order, quorum, renaming, rng,
-    segments,
-};
+pub use happens_before_primitives::{clocks, crdt, detect, fencing, machine, merkle, quorum};
 #[doc(inline)]
 pub use happens_before_protocols::kit;
 #[doc(inline)]
+pub use happens_before_sim::host;
+#[doc(no_inline)]
+pub use run::Run;
+
+// The layers below, for the command, the page and the harness.
+#[doc(hidden)]
+pub use happens_before_primitives::{chunks, draw, order, renaming, rng, segments};
+#[doc(hidden)]
 pub use happens_before_render as picture;
-#[doc(inline)]
+#[doc(hidden)]
 pub use happens_before_sim::{
-    check, declare, diagram, faults, host, language, measure, process, scenario, stamps, view,
-    world,
+    check, declare, diagram, faults, language, measure, process, stamps, view, world,
 };

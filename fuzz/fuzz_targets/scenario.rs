@@ -1,21 +1,18 @@
-//! Any text is a scenario or gets diagnostics. Formatting a scenario keeps its meaning, and so does
-//! converting it to the released syntax tree.
+//! Any text is a scenario or gets diagnostics. Formatting a scenario keeps its meaning.
 #![no_main]
 
-use happens_before::language::{Scenario, completions, parse};
-use happens_before::scenario as released;
-use happens_before_maelstrom::VOCABULARIES;
+use happens_before::language::{completions, parse};
+use happens_before_maelstrom::DECLARATIONS;
 use libfuzzer_sys::fuzz_target;
 use std::hint::black_box;
 
 fuzz_target!(|text: &str| {
-    black_box(completions(text, text.lines().last().unwrap_or_default(), VOCABULARIES));
-    match parse(text, VOCABULARIES) {
+    black_box(completions(text, text.lines().last().unwrap_or_default(), DECLARATIONS));
+    match parse(text, DECLARATIONS) {
         Ok(scenario) => {
             let formatted = scenario.to_string();
-            let reread = parse(&formatted, VOCABULARIES).expect("a formatted scenario parses");
+            let reread = parse(&formatted, DECLARATIONS).expect("a formatted scenario parses");
             assert_eq!(reread.to_string(), formatted, "formatting twice changes nothing");
-            assert_eq!(Scenario::from(&released::Scenario::from(&scenario)), scenario);
             for statement in &scenario.statements {
                 black_box((statement.picture_note(), statement.run_note()));
                 black_box(statement.directives().count());

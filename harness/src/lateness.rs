@@ -47,7 +47,7 @@ impl<P: Protocol> Harness<P> {
             _ => None,
         })?;
         let end_us = found.time_us + (DEADLINES - 1) * within_us;
-        let longer = lengthened(&parse(text, &[P::DECLARATION]).ok()?, "", end_us);
+        let longer = lengthened(&parse(text, &[Self::DECLARATION]).ok()?, "", end_us);
         let mut run = Run::among(&longer, Self::KNOWN).ok()?;
         run.keep_no_checkpoints();
         let sequel = self.play_sequel(&mut run, property, since_us..found.time_us, within_us);

@@ -13,7 +13,7 @@ use happens_before::declare::CheckKind;
 use happens_before::explore::vary::{MessageType, Scope, Variation};
 use happens_before::explore::{Counter, Tally};
 use happens_before::language::Diagnostic;
-use happens_before::run::{Outcome, Run, seconds, words_of};
+use happens_before::run::{Run, VerdictStatus, seconds, words_of};
 use happens_before::world::jobs::{Checkpoints, Checks};
 use happens_before::world::{
     EventId, Flight, Limit, Processes, Protocol, TraceEvent, TraceEventKind, World,
@@ -464,7 +464,7 @@ pub fn panicked<P: Protocol>(time_us: u64, message: &str) -> Finding {
 fn search_history(run: &Run) -> Option<Finding> {
     let checks = run.declaration().checks;
     let promise = checks.iter().find(|check| check.kind() == CheckKind::Linearizability)?;
-    let expected = run.verdicts().iter().any(|verdict| verdict.outcome == Outcome::Violated);
+    let expected = run.verdicts().iter().any(|verdict| verdict.status() == VerdictStatus::Violated);
     if expected || run.world().members.search(SEARCH_STEPS_MAX) != check::Verdict::Violated {
         return None;
     }

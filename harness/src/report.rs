@@ -21,13 +21,10 @@ use std::path::{Path, PathBuf};
 
 impl<P: Protocol> Harness<P> {
     /// Like [`KNOWN`](Self::KNOWN), but it keeps the content of every message, which is slower.
-    pub(crate) const DESCRIBED: &'static [Registered] = &[Registered {
-        declaration: P::DECLARATION,
-        cast: |setup| {
-            let processes = Processes::<P>::guarded(setup, guard::guard);
-            Box::new(processes.describing_messages(|message| decoded(format!("{message:?}"))))
-        },
-    }];
+    pub(crate) const DESCRIBED: &'static [Registered] = &[Registered::with_members::<P>(|setup| {
+        let processes = Processes::<P>::guarded(setup, guard::guard);
+        Box::new(processes.describing_messages(|message| decoded(format!("{message:?}"))))
+    })];
 
     /// Announces a failure, then shrinks and records it.
     pub(crate) fn failure(

@@ -62,7 +62,7 @@ impl<P: Protocol> Harness<P> {
     fn attempt(&self, best: &Attempt, run: u64) -> Option<Attempt> {
         let (found, mut scope) = (&best.failing.found, best.scope.clone());
         let mut sampler = Sampler::of(run, Stream::Retry);
-        let mut scenario = parse(&best.text, &[P::DECLARATION]).ok()?;
+        let mut scenario = parse(&best.text, &[Self::DECLARATION]).ok()?;
         if sampler.percent(50) {
             scenario.statements.retain(|it| !matches!(it.kind, Kind::Chaos(_)));
         }
@@ -89,7 +89,7 @@ impl<P: Protocol> Harness<P> {
             Kind::At { action: Action::Network(..), .. } => RATE_FAULTS,
             kind => usize::from(matches!(kind, Kind::At { .. })),
         };
-        let scenario = parse(text, &[P::DECLARATION]).unwrap_or_default();
+        let scenario = parse(text, &[Self::DECLARATION]).unwrap_or_default();
         scenario.lines().map(|(_, kind)| weight(&scenario, kind)).sum()
     }
 }

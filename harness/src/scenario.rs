@@ -23,7 +23,7 @@ impl<P: Protocol> Harness<P> {
     /// Whether the test's scenario is one that a failure has printed, with its title and its seed. It
     /// was shrunk to show one bug, so it need not exercise anything else.
     pub(crate) fn has_kept_scenario(&self) -> bool {
-        let scenario = self.own_scenario().and_then(|text| parse(&text, &[P::DECLARATION]).ok());
+        let scenario = self.own_scenario().and_then(|text| parse(&text, &[Self::DECLARATION]).ok());
         let has =
             |is: fn(&Kind) -> bool| scenario.iter().flat_map(Scenario::lines).any(|it| is(it.1));
         has(|kind| matches!(kind, Kind::Title(_))) && has(|kind| matches!(kind, Kind::Seed(_)))
@@ -48,7 +48,7 @@ impl<P: Protocol> Harness<P> {
     /// The seeds that the test names, or else its scenario's seed, or else the default ones.
     pub(crate) fn own_seeds(&self) -> Range<u64> {
         let of_scenario = || {
-            let scenario = parse(&self.own_scenario()?, &[P::DECLARATION]).ok()?;
+            let scenario = parse(&self.own_scenario()?, &[Self::DECLARATION]).ok()?;
             let has_seed = scenario.statements.iter().any(|s| matches!(s.kind, Kind::Seed(_)));
             has_seed.then(|| scenario.seed()..scenario.seed().saturating_add(1))
         };
@@ -61,14 +61,14 @@ impl<P: Protocol> Harness<P> {
         // The scenario in a report has the test's settings already, and each may appear only once.
         let is_setting_there = |line: &&str| {
             let with_line = [&lines[..], &[*line]].concat().join("\n");
-            let is_valid = |text: &str| parse(text, &[P::DECLARATION]).is_ok();
+            let is_valid = |text: &str| parse(text, &[Self::DECLARATION]).is_ok();
             lines.contains(line) && !is_valid(&with_line)
         };
         let own = self.lines.iter().flat_map(|it| it.lines());
         let missing: Vec<&str> = own.filter(|line| !is_setting_there(line)).collect();
         lines.extend(missing);
         let text = lines.join("\n") + "\n";
-        match parse(&text, &[P::DECLARATION]) {
+        match parse(&text, &[Self::DECLARATION]) {
             Ok(mut scenario) if !self.bugs.is_empty() => {
                 for statement in &mut scenario.statements {
                     let Kind::Protocol(ProtocolLine { bugs, .. }) = &mut statement.kind else {
@@ -98,7 +98,7 @@ impl<P: Protocol> Harness<P> {
         let RunName { number, is_warm, is_paced } = name;
         let seed = number.scenario_seed();
         if let Some(text) = self.own_scenario() {
-            return match parse(&text, &[P::DECLARATION]) {
+            return match parse(&text, &[Self::DECLARATION]) {
                 Ok(scenario) => (set_seed(&text, &scenario, seed), None),
                 Err(_) => (text, None),
             };
@@ -137,7 +137,7 @@ impl<P: Protocol> Harness<P> {
         };
         let calls = self.calls(seed, nodes, sampler.as_mut());
         let operations: String = calls.iter().map(Call::line).collect();
-        let Ok(scenario) = parse(&format!("{head}{chaos}"), &[P::DECLARATION]) else {
+        let Ok(scenario) = parse(&format!("{head}{chaos}"), &[Self::DECLARATION]) else {
             return (format!("{head}{operations}{chaos}end {}\n", Span(end_us)), None);
         };
         let scope = scenario.chaos().filter(|_| sampler.is_some()).map(|(_, chaos)| {

@@ -145,7 +145,7 @@ impl<P: Protocol> Harness<P> {
     /// Makes one scenario ever smaller. An `Err` says why that has stopped early.
     fn reduce(&self, Failing { text, found }: &Failing, job: &mut Job) -> Result<(), String> {
         const UNREADABLE: &str = "because the scenario cannot be read";
-        let original = parse(text, &[P::DECLARATION]).map_err(|_| UNREADABLE)?;
+        let original = parse(text, &[Self::DECLARATION]).map_err(|_| UNREADABLE)?;
         let keeps = |kind: &Kind| is_kept(kind, found);
         // With the faults written out, they are removed together with the operations.
         let texts = freeze_chaos(text, &original, P::DECLARATION).into_iter().chain([text.clone()]);

@@ -1,6 +1,9 @@
 //! Reads and checks histories recorded by other tools. The `formats` module parses them, `models`
 //! interprets their operations, and the consistency crate checks them. The `check` command wraps
 //! [`check_files`], and the web checker wraps [`Inquiry`].
+//!
+//! This crate is internal to Happens-Before, and any release may change it. Programs use
+//! `happens-before`, `happens-before-test` or `happens-before-tokio`.
 
 mod case;
 pub mod causal;

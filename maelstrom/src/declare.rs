@@ -6,7 +6,7 @@ use crate::live::Transcript;
 use crate::tape::Tape;
 use happens_before::declare::{
     Argument, CheckInfo, Declaration, Family, FaultModel, Field, Names, NodeKind, Operation,
-    Parameter, StateKind, Suffix, Symbol, Unit, Vocabulary, choice, event, message, parameter,
+    Parameter, StateKind, Symbol, Unit, choice, event, message, parameter,
 };
 use happens_before::process::NodeId;
 use happens_before::world::Setup;
@@ -142,7 +142,7 @@ pub const fn time(name: &'static str, usual_us: u64, about: &'static str) -> Par
 #[rustfmt::skip]
 const PARAMETERS: &[Parameter] = &[
     choice("workload", Unit::Choice(Workload::WORDS), "What the clients ask for, and how the answers are judged."),
-    count("rate", 5, (0, 100_000), "Requests per second, over all clients together. With 0, clients act only when a line says so."),
+    count("rate", 5, (0, 100_000), "Requests per second, over all clients together. With 0, clients act only when a line says so.").per_second(),
     count("concurrency", 1, (1, 20), "Clients per node."),
     count("clients", 0, (0, 1_000), "The total number of clients. With 0, concurrency decides it."),
     time("time-limit", 5 * SECOND, "How long the clients make requests."),
@@ -154,8 +154,8 @@ const PARAMETERS: &[Parameter] = &[
     count("key-count", 10, (1, 1_000), "Keys in use at one time, for kafka and transactions."),
     count("max-txn-length", 4, (1, 100), "The most reads and writes in one transaction."),
     count("max-writes-per-key", 16, (1, 100_000), "Writes after which a key is replaced by a new one, for kafka and transactions."),
-    count("availability", 0, (0, 100), "A target: this percentage of the operations must succeed."),
-    count("availability-ppm", 0, (0, 1_000_000), "The same target in parts per million. The higher of the two counts."),
+    count("availability", 0, (0, 100), "A target: this percentage of the operations must succeed.").percent(),
+    count("availability-ppm", 0, (0, 1_000_000), "The same target in parts per million. The higher of the two counts.").parts_per_million(),
     count("messages-per-op", 0, (0, 1_000_000), "A target: there must be fewer messages between servers per operation. 0 sets none."),
     time("median-latency", 0, "A target: the median stable latency must be lower. 0s sets none."),
     time("max-latency", 0, "A target: the highest stable latency must be lower. 0s sets none."),
@@ -163,13 +163,6 @@ const PARAMETERS: &[Parameter] = &[
     choice("challenge", Unit::Choice(challenges::WORDS), "The Gossip Glomers challenge whose targets apply, and whose task the run must have shown to be done."),
     choice("judge-task", Unit::Choice(&["on", "off"]), "With off, a challenge has only its targets and Maelstrom's checks."),
 ];
-
-pub const VOCABULARY: Vocabulary = Vocabulary::new(&DECLARATION, Names::NONE, |it| match it.name {
-    "rate" => Some(Suffix::PerSecond),
-    "availability" => Some(Suffix::Percent),
-    "availability-ppm" => Some(Suffix::PartsPerMillion),
-    _ => None,
-});
 
 /// The places of the checks in the declaration.
 pub mod check {

@@ -1,10 +1,13 @@
 //! The protocol `maelstrom`: your own nodes, tested with Maelstrom's workloads and services in the
 //! simulated network. See `docs/reference/bring-your-own-node.md`.
 //!
+//! This crate is internal to Happens-Before, and any release may change it. Programs use
+//! `happens-before`, `happens-before-test` or `happens-before-tokio`.
+//!
 //! A node is a program that reads and prints one JSON message per line. It can run in two ways:
 //!
 //! - In a [`Sandbox`], in virtual time. The scenario contains or names the program, and the run is
-//!   deterministic. Call [`set_sandbox`] or [`share_sandbox`], then `Run::among(text, PROFILES)`.
+//!   deterministic. Call [`set_sandbox`] or [`share_sandbox`], then `Run::among(text, PROTOCOLS)`.
 //! - As a real process, by the wall clock. A driver steps a [`Live`] test and tells it what the
 //!   processes print.
 //!
@@ -67,9 +70,9 @@ pub use shrink::Shrinker;
 pub use summary::{Counts, Quantiles, Summary};
 pub use tape::{Sandbox, interruptible};
 
-use happens_before::declare::{Declaration, Names, Vocabulary};
+use happens_before::declare::Declaration;
 use happens_before::explore::vary::MessageType;
-use happens_before::protocols::{self, Profile, Registered};
+use happens_before::protocols::{self, Registered};
 use happens_before::world::jobs::Checkpoints;
 use happens_before::world::{Flight, Processes, World};
 use happens_before_histories::Report;
@@ -84,22 +87,6 @@ pub static DECLARATIONS: &[&Declaration] = &{
     let mut all = [&DECLARATION; protocols::DECLARATIONS.len() + 2];
     all[all.len() - 1] = &lab::DECLARATION;
     all.split_at_mut(protocols::DECLARATIONS.len()).0.copy_from_slice(protocols::DECLARATIONS);
-    all
-};
-
-/// The profiles of [`PROTOCOLS`], which also declare their units.
-pub static PROFILES: &[Profile] = &[
-    Profile::new(Registered::of::<Maelstrom>(), declare::VOCABULARY),
-    Profile::new(Registered::of::<lab::RaftLab>(), LAB_VOCABULARY),
-];
-
-const LAB_VOCABULARY: Vocabulary = Vocabulary::new(&lab::DECLARATION, Names::NONE, |_| None);
-
-/// The vocabularies of the protocols in [`DECLARATIONS`].
-pub static VOCABULARIES: &[Vocabulary] = &{
-    let mut all = [declare::VOCABULARY; protocols::VOCABULARIES.len() + 2];
-    all[all.len() - 1] = LAB_VOCABULARY;
-    all.split_at_mut(protocols::VOCABULARIES.len()).0.copy_from_slice(protocols::VOCABULARIES);
     all
 };
 

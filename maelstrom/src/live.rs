@@ -11,7 +11,7 @@ use crate::lag::Lag;
 use crate::message::{Mistake, Output};
 use crate::process::Member;
 use crate::tape::Input;
-use crate::{PROFILES, VOCABULARIES, judge_of, lab, processes};
+use crate::{DECLARATIONS, PROTOCOLS, judge_of, lab, processes};
 use happens_before::explore::vary::{Scope, Variation};
 use happens_before::language::{Diagnostic, parse};
 use happens_before::process::NodeId;
@@ -162,7 +162,7 @@ impl Live {
     /// # Errors
     /// What is wrong with the scenario.
     pub fn new(text: &str, names: &[String]) -> Result<Live, Vec<Diagnostic>> {
-        Live::start(text, names, parse(text, VOCABULARIES)?.module().is_some())
+        Live::start(text, names, parse(text, DECLARATIONS)?.module().is_some())
     }
 
     /// Like [`new`](Live::new), but the nodes run the scenario's module or JavaScript, in virtual time.
@@ -177,7 +177,7 @@ impl Live {
         let transcript =
             Transcript { names: names.to_vec(), is_simulated, ..Transcript::default() };
         let transcript = Rc::new(RefCell::new(transcript));
-        let world = with_transcript(&transcript, || world_among(text, PROFILES))?;
+        let world = with_transcript(&transcript, || world_among(text, PROTOCOLS))?;
         let mut live = Live {
             text: text.to_string(),
             is_simulated,
@@ -204,7 +204,7 @@ impl Live {
     /// Ends a varied run, and returns the scenario that has its faults as lines.
     #[doc(hidden)]
     pub fn into_scenario(mut self) -> String {
-        match (&mut self.variation, parse(&self.text, VOCABULARIES)) {
+        match (&mut self.variation, parse(&self.text, DECLARATIONS)) {
             (Some(variation), Ok(parsed)) => {
                 variation.scenario(&self.text, &parsed, &mut self.world)
             }
@@ -340,7 +340,7 @@ impl Live {
     pub fn replay<T>(self, body: impl FnOnce(&mut Run) -> T) -> T {
         self.transcript.borrow_mut().is_replay = true;
         with_transcript(&self.transcript, || {
-            body(&mut Run::among(&self.text, PROFILES).expect("the scenario has been read before"))
+            body(&mut Run::among(&self.text, PROTOCOLS).expect("the scenario has been read before"))
         })
     }
 

@@ -212,12 +212,7 @@ impl Protocol for Maelstrom {
         Config::new(setup)
     }
 
-    fn load(
-        config: &mut Config,
-        scenario: &happens_before::scenario::Scenario,
-        kernel: &mut Kernel,
-    ) {
-        let scenario = Scenario::from(scenario);
+    fn load(config: &mut Config, scenario: &Scenario, kernel: &mut Kernel) {
         config.names = kernel.nodes.iter().map(|node| node.name.to_string()).collect();
         let (lines, code): (Vec<u32>, Vec<&str>) = scenario.program().unzip();
         config.program_lines = lines;

@@ -4,7 +4,7 @@
 //! because programs are slow, and it rejects candidates that a correct program could fail too.
 
 use crate::declare::check;
-use crate::{DECLARATION, PROFILES, VOCABULARIES, host, lab};
+use crate::{DECLARATION, DECLARATIONS, PROTOCOLS, host, lab};
 use happens_before::explore::{Hit, Progress, Proposal, Shrink, ShrinkError};
 use happens_before::language::{Action, DiskFault, Kind, LinkSetting, Range, Scenario, Value};
 use happens_before::language::{check_called, parse};
@@ -36,9 +36,9 @@ impl Shrinker {
     /// # Errors
     /// The scenario is invalid, the check is unknown, or the run does not violate it.
     pub fn new(text: &str, check: Option<&str>) -> Result<Shrinker, ShrinkError> {
-        let shrink = Shrink::among(text, check, PROFILES)?;
+        let shrink = Shrink::among(text, check, PROTOCOLS)?;
         let (start, place) = (shrink.progress(), place_of(&shrink));
-        let first = parse(text, VOCABULARIES).map_err(ShrinkError::Wrong)?;
+        let first = parse(text, DECLARATIONS).map_err(ShrinkError::Wrong)?;
         let (first, shrink) = shortened(&first, &shrink).unwrap_or((first, shrink));
         let affordable = STEPS_MAX / shrink.progress().now.steps.max(1);
         let is_loop = place == check::BEHAVIOUR && host::costliest_step() >= LOOP_WORK;
@@ -98,7 +98,7 @@ impl Shrinker {
     /// The smallest failing scenario so far, for its [`text`](Shrink::text), size and
     /// [time](Shrink::time_us). This plays a few more runs.
     pub fn result(&self) -> Shrink {
-        let best = parse(&self.shrink.text(), VOCABULARIES).ok();
+        let best = parse(&self.shrink.text(), DECLARATIONS).ok();
         let shorter = best.and_then(|best| shortened(&best, &self.shrink));
         let shrink = shorter.map_or_else(|| self.shrink.clone(), |(_, shrink)| shrink);
         without_idle_lines(&shrink).unwrap_or(shrink)
@@ -140,7 +140,7 @@ fn place_of(shrink: &Shrink) -> u8 {
 
 /// A shrinker for another scenario, if that violates the same check.
 fn failing(scenario: &Scenario, like: &Shrink) -> Option<Shrink> {
-    Shrink::among(&scenario.to_string(), Some(like.check()), PROFILES).ok()
+    Shrink::among(&scenario.to_string(), Some(like.check()), PROTOCOLS).ok()
 }
 
 /// Invalid results are found only when the clients finish, so this lets them finish earlier. It
@@ -192,7 +192,7 @@ fn with_time_limit(scenario: &Scenario, old_us: u64, new_us: u64) -> Scenario {
 
 /// Removes what has no effect, such as the repairs of faults that are gone.
 fn without_idle_lines(shrink: &Shrink) -> Option<Shrink> {
-    let mut run = Run::among(&shrink.text(), PROFILES).ok()?;
+    let mut run = Run::among(&shrink.text(), PROTOCOLS).ok()?;
     run.keep_no_checkpoints();
     run.finish();
     let (idle, mut scenario, mut line) = (run.without_effect(), run.parsed().clone(), 0);

@@ -9,7 +9,7 @@ const GROUP_SIZE = 8;
 
 /** Cargo's flags that select only these protocols. @param {Protocol[]} protocols */
 export function onlyProtocols(protocols) {
-  const features = ["select", "catalogue", ...protocols.map(({ folder }) => folder)].join();
+  const features = ["catalogue", ...protocols.map(({ folder }) => folder)].join();
   const crate = ["--package", "happens-before-protocols", "--lib"];
   return [...crate, "--no-default-features", "--features", features];
 }

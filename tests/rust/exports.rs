@@ -4,7 +4,7 @@ use happens_before::catalogue::CATALOGUE;
 use happens_before::declare::Declaration;
 use happens_before::draw::{Purpose, below, draw};
 use happens_before::export::{LINES_MAX, jepsen, mermaid, shiviz};
-use happens_before::run::{Outcome, Run};
+use happens_before::run::{Run, VerdictStatus};
 use happens_before::stamps::Relation;
 use happens_before_histories::causal::{Options, causal};
 use happens_before_histories::{Options as CheckOptions, check};
@@ -74,18 +74,18 @@ fn a_jepsen_history_has_the_verdict_of_its_run() {
         }
         let verdicts = run.finish();
         let verdict = verdicts.iter().find(|it| it.formal == "Linearizable");
-        let Some(outcome) = verdict.map(|it| it.outcome) else { continue };
+        let Some(status) = verdict.map(|it| it.status()) else { continue };
         let history = jepsen(&run);
         let report = check(&history, &CheckOptions::default());
         // A write that succeeds says nothing about the state.
         let has_result = |line: &str| {
             line.contains(":type :ok") && !line.contains(":f :put") && !line.contains(":f :append")
         };
-        let expected = match outcome {
-            Outcome::Violated => "violated",
-            Outcome::Holds if !history.lines().any(has_result) => "unknown",
-            Outcome::Holds => "ok",
-            Outcome::Unknown | Outcome::Pending => continue,
+        let expected = match status {
+            VerdictStatus::Violated => "violated",
+            VerdictStatus::Unknown | VerdictStatus::NotDue => continue,
+            _ if history.lines().any(has_result) => "ok",
+            _ => "unknown",
         };
         let name = entry.name;
         let report = report.unwrap_or_else(|wrong| panic!("{name}: {wrong}\n{history}"));

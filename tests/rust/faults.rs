@@ -4,10 +4,10 @@
 
 use crate::test_seeds::random_seeds;
 use happens_before::explore::chaos_text;
+use happens_before::language::{Action, Kind, Scenario, Span, expand, parse};
 use happens_before::process::NodeId;
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
-use happens_before::scenario::{Action, Kind, Scenario, Span, expand, parse};
 use happens_before::world::{NO_NODE, TraceEvent, TraceEventKind};
 use std::collections::BTreeMap;
 

@@ -6,9 +6,9 @@ use crate::play::{passes, play};
 use crate::test_seeds::random_seeds;
 use happens_before::declare::{Bug, Declaration, Unit};
 use happens_before::explore::{is_promised, random_scenario_of};
+use happens_before::language::{Kind, Range, Statement, Value, parse, set_time};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
-use happens_before::scenario::{Kind, Range, Statement, Value, parse, set_time};
 
 /// The details of the verdicts that fail.
 fn failures(run: &Run) -> Vec<String> {

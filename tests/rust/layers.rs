@@ -4,9 +4,6 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The modules for released names may use any module, and be used by any.
-const RELEASED: [&str; 2] = ["released", "scenario"];
-
 /// The top-level names that a file refers to outside its comments and tests. `depth` is the number
 /// of `super::` that lead from it to the crate's root.
 fn used(source: &str, depth: usize) -> Vec<String> {
@@ -43,7 +40,7 @@ fn each_module_uses_only_those_below_it() {
         for file in sources(core.join(folder)) {
             let relative = file.strip_prefix(core.join(folder)).unwrap().with_extension("");
             let path: Vec<_> = relative.iter().flat_map(|it| it.to_str()).collect();
-            if path == ["lib"] || RELEASED.contains(&path[0]) {
+            if path == ["lib"] {
                 continue;
             }
             let own = rank(path[0]).unwrap_or_else(|| panic!("INTERNALS.md lacks {}", path[0]));

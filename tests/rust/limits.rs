@@ -2,8 +2,8 @@
 
 use crate::play::{passes, play};
 use happens_before::export::{jepsen, shiviz, shiviz_within};
+use happens_before::language::{LINE_BYTES_MAX, TEXT_BYTES_MAX, parse};
 use happens_before::protocols::DECLARATIONS;
-use happens_before::scenario::{LINE_BYTES_MAX, TEXT_BYTES_MAX, parse};
 use happens_before::world::ANSWER_BYTES_MAX;
 
 #[test]

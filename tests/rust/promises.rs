@@ -5,9 +5,9 @@
 use crate::test_seeds::fixed_seeds;
 use happens_before::declare::CheckInfo;
 use happens_before::explore::{System, Trial, promised_under};
+use happens_before::language::parse;
 use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::run::Run;
-use happens_before::scenario::parse;
 use happens_before_test::parallel;
 use std::collections::BTreeMap;
 

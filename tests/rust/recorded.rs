@@ -409,7 +409,10 @@ fn a_recording_with_a_former_check_name_still_shows_its_violation() {
     assert_eq!(recorded.violation().expect("a violation").check, former);
     let verdicts = recorded.verdicts();
     let verdict = verdicts.iter().find(|verdict| verdict.plain == former).expect("its verdict");
-    assert_eq!((verdict.outcome, verdict.expected), (happens_before::run::Outcome::Violated, true));
+    assert_eq!(
+        (verdict.status(), verdict.expected),
+        (happens_before::run::VerdictStatus::Violated, true)
+    );
 }
 
 /// Every string anywhere in a JSON value.

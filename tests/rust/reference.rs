@@ -1,7 +1,7 @@
 //! The scenario language's reference matches what the protocols and the parser really do.
 
+use happens_before::language::reference::STATEMENTS;
 use happens_before::run::Run;
-use happens_before::scenario::reference::STATEMENTS;
 
 /// Writing out a statement's documented default does not change the run.
 #[test]

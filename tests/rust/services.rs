@@ -4,14 +4,14 @@ use crate::test_seeds::fixed_seeds;
 use happens_before::declare::{
     CheckInfo, Declaration, Family, MessageKind, NodeKind, StateKind, Symbol,
 };
+use happens_before::kit::client::{Client, ClientReply, RetryPolicy, Served};
+use happens_before::language::OperationCall;
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
     BootError, Context, NodeId, NodeStatus, Process, RequestId, Role as Kind, Stored, Wire, WriteId,
 };
 use happens_before::protocols::Registered;
-use happens_before::protocols::client::{Client, ClientReply, RetryPolicy, Served};
 use happens_before::run::Run;
-use happens_before::scenario::ast::OperationCall;
 use happens_before::view::Status;
 use happens_before::world::{Protocol, Setup, TraceEvent, TraceEventKind};
 use std::rc::Rc;

@@ -3,9 +3,9 @@
 //! `cargo run --release -p happens-before-cli -- explore --bug NAME --seeds 0..20000`
 
 use happens_before::explore::{CrossChecks, Shrink, judge_run, random_text, random_text_of};
-use happens_before::protocols::{DECLARATIONS, PROFILES};
+use happens_before::language::{Kind, Scenario, parse, remove_bug};
+use happens_before::protocols::{DECLARATIONS, PROTOCOLS};
 use happens_before::run::Run;
-use happens_before::scenario::{Kind, Scenario, parse, remove_bug};
 
 /// A scenario with more fault lines than this is too long to explain a bug.
 const FAULT_LINES_MAX: usize = 12;
@@ -180,7 +180,7 @@ fn a_liveness_failure_keeps_its_clients_and_its_repairs() {
              at 16s heal core\nat 16s restart c1\nexpect progress within 3s of core\nend 20s\n"
         )
     };
-    let mut shrink = Shrink::of_line(&text("7s..8s"), PROFILES).expect("there is no progress");
+    let mut shrink = Shrink::of_line(&text("7s..8s"), PROTOCOLS).expect("there is no progress");
     while shrink.step() {}
     let small = shrink.text();
     assert!(!small.contains("chaos") && shrink.progress().now.faults <= 7, "{small}");
@@ -189,5 +189,5 @@ fn a_liveness_failure_keeps_its_clients_and_its_repairs() {
     }
     assert!(!holds(&small), "{small}");
     assert!(holds(&small.replace("7s..8s", "150ms..300ms")), "a sound Raft fails too: {small}");
-    assert!(Shrink::of_line(&text("150ms..300ms"), PROFILES).is_err());
+    assert!(Shrink::of_line(&text("150ms..300ms"), PROTOCOLS).is_err());
 }

@@ -2,7 +2,7 @@
 //! page's parser.
 
 use happens_before::language::{comment_in, directives_in, parse, written_protocol};
-use happens_before::protocols::VOCABULARIES;
+use happens_before::protocols::DECLARATIONS;
 use serde_json::{Value, json};
 
 #[test]
@@ -16,7 +16,7 @@ fn lines_are_read_as_the_page_reads_them() {
         assert_eq!(json!(directives), list("directives"), "{line}");
         assert_eq!(json!(written_protocol(line)), case["protocol"], "{line}");
         if written_protocol(line).is_some() {
-            assert_eq!(json!(parse(line, VOCABULARIES).expect(line).bugs()), list("bugs"));
+            assert_eq!(json!(parse(line, DECLARATIONS).expect(line).bugs()), list("bugs"));
         }
     }
 }

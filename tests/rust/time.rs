@@ -7,9 +7,9 @@ use crate::play::play_unjudged;
 use crate::test_seeds::random_seeds;
 use happens_before::catalogue::CATALOGUE;
 use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text_of};
+use happens_before::language::{parse, remove_bug};
 use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::run::Run;
-use happens_before::scenario::{parse, remove_bug};
 use happens_before::stamps::StampKind;
 use std::collections::BTreeSet;
 

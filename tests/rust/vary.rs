@@ -3,7 +3,7 @@
 use crate::test_seeds::random_seeds;
 use happens_before::explore::vary::{MessageType, Scope, Variation};
 use happens_before::language::{Action, Kind, parse};
-use happens_before::protocols::VOCABULARIES;
+use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::view::Status;
 use happens_before::world::World;
@@ -16,7 +16,7 @@ const UNTIL_US: u64 = 4_000_000;
 fn vary(seed: u64, lines: &str, mut watch: impl FnMut(&World)) -> (Run, String) {
     let nodes = 1 + seed % 5;
     let head = format!("protocol raft\nnodes {nodes}\nseed {seed}\nclient c1 every 100ms put x\n");
-    let allowed = parse(&format!("{head}{lines}"), VOCABULARIES).expect("a valid scenario");
+    let allowed = parse(&format!("{head}{lines}"), DECLARATIONS).expect("a valid scenario");
     let kept = lines.lines().filter(|line| !line.starts_with("chaos"));
     let text = format!("{head}{}\nend 8s\n", kept.collect::<Vec<_>>().join("\n"));
     let mut run = Run::new(&text).expect("a valid scenario");
@@ -41,7 +41,7 @@ fn vary(seed: u64, lines: &str, mut watch: impl FnMut(&World)) -> (Run, String) 
 /// The faults in the `at` lines of many varied runs.
 fn faults(lines: &str) -> BTreeSet<&'static str> {
     let of_run = |seed| {
-        let scenario = parse(&vary(seed, lines, |_| {}).1, VOCABULARIES).expect("a valid scenario");
+        let scenario = parse(&vary(seed, lines, |_| {}).1, DECLARATIONS).expect("a valid scenario");
         let is_timed = |kind: &&Kind| matches!(kind, Kind::At { .. }) && scenario.is_fault(kind);
         let kinds = scenario.lines().map(|(_, kind)| kind).filter(is_timed);
         kinds.filter_map(|kind| Some(kind.fault()?.word)).collect::<Vec<_>>()

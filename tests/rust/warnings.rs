@@ -3,8 +3,8 @@
 use crate::test_seeds::test_seeds;
 use happens_before::declare::{Parameter, Unit};
 use happens_before::explore::random_text_of;
-use happens_before::kit::{Prerequisite, Profile};
-use happens_before::protocols::{DECLARATIONS, PROFILES};
+use happens_before::kit::{Prerequisite, Registered};
+use happens_before::protocols::{DECLARATIONS, PROTOCOLS};
 use happens_before::run::Run;
 
 fn warnings(text: &str) -> Option<Vec<(u32, String)>> {
@@ -76,7 +76,7 @@ fn unmet(prerequisite: &Prerequisite, other: &Parameter, seed: u64) -> String {
 #[test]
 fn a_parameter_that_is_said_to_do_nothing_does_nothing() {
     let (seeds, mut wrong) = (test_seeds(6), Vec::new());
-    for Profile { declaration, prerequisites, .. } in PROFILES {
+    for Registered { declaration, prerequisites, .. } in PROTOCOLS {
         let named =
             |name: &str| declaration.parameters.iter().find(|it| it.name == name).expect(name);
         for (prerequisite, seed) in

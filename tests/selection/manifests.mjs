@@ -1,5 +1,5 @@
-// Outside crates: one that selects no built-in protocol, one that selects one, and one with a
-// manifest of the releases, in which `default-features = false` gives everything.
+// Outside crates: one that asks for no built-in protocol, one that asks for one, and one whose
+// dependencies ask for different ones.
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { TARGET_DIR } from "../../scripts/build/wasm-build.mjs";
@@ -35,7 +35,7 @@ const none = () =>
     "none",
     "test",
     [
-      `happens-before = { ${path("core")}, features = ["select"] }`,
+      `happens-before = { ${path("core")} }`,
       `happens-before-test = { ${path("harness")} }`,
     ],
     `extern crate alloc;
@@ -57,7 +57,7 @@ const some = () =>
     "some",
     "check",
     [
-      `happens-before = { ${path("core")}, features = ["serde", "select", "registry", "catalogue"] }`,
+      `happens-before = { ${path("core")}, features = ["serde", "registry", "catalogue"] }`,
     ],
     `use happens_before::{catalogue::CATALOGUE, protocols};
     pub use protocols::{zab::Zab, zookeeper::Registry};
@@ -65,22 +65,18 @@ const some = () =>
     const _: () = assert!(CATALOGUE[0].hero && CATALOGUE.len() < 100);`,
   );
 
-const released = () =>
+const mixed = () =>
   inCrate(
-    "released",
+    "mixed",
     "check",
-    [
-      `happens-before = { ${path("core")}, features = ["raft", "prose"] }`,
-      `happens-before-protocols = { ${path("core/crates/protocols")} }`,
-      `happens-before-test = { ${path("harness")} }`,
-    ],
-    `use happens_before::{catalogue::CATALOGUE, protocols};
-    pub use protocols::{chord::Chord, paxos::Paxos};
-    const _: () = assert!(protocols::PROTOCOLS.len() >= 45 && CATALOGUE.len() >= 457);`,
+    [`happens-before = { ${path("core")}, features = ["raft"] }`, `some = { path = "../some" }`],
+    `use happens_before::protocols;
+    pub use protocols::{raft::Raft, zab::Zab, zookeeper::Registry};
+    const _: () = assert!(protocols::PROTOCOLS.len() == 3);`,
   );
 
 await runStages([
   { name: "no built-in protocol", run: none, check: true },
   { name: "one protocol, and the one that it is built on", run: some, check: true },
-  { name: "a released manifest", run: released, check: true },
+  { name: "the protocols of two crates", run: mixed, check: true },
 ]);

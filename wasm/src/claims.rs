@@ -2,7 +2,7 @@
 
 use super::{Engine, diagnostics, micros};
 use crate::objects::{CheckView, object};
-use crate::protocols::VOCABULARIES;
+use crate::protocols::DECLARATIONS;
 use happens_before::language::parse;
 use happens_before::run::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion, VerdictStatus};
 use serde::Serialize;
@@ -56,7 +56,7 @@ impl Engine {
     /// # Errors
     /// The scenario's errors, as a list of diagnostics.
     pub fn with_end(text: &str, end: f64) -> Result<String, JsValue> {
-        let scenario = parse(text, VOCABULARIES).map_err(|wrong| diagnostics(&wrong))?;
+        let scenario = parse(text, DECLARATIONS).map_err(|wrong| diagnostics(&wrong))?;
         Ok(if scenario.end_us().is_some() {
             text.into()
         } else {
@@ -83,7 +83,7 @@ impl Engine {
     /// # Errors
     /// The mistakes in the original.
     pub fn claims_in_comparison(&self, original: &str) -> Result<JsValue, JsValue> {
-        let original = parse(original, VOCABULARIES).map_err(|wrong| diagnostics(&wrong))?;
+        let original = parse(original, DECLARATIONS).map_err(|wrong| diagnostics(&wrong))?;
         Ok(object(&ClaimsView::of(&self.run.claims_in_comparison(&original))))
     }
 }

@@ -4,7 +4,7 @@
 use super::{diagnostics, micros};
 use crate::claims::ClaimsView;
 use crate::objects::object;
-use crate::protocols::{KNOWN, VOCABULARIES};
+use crate::protocols::{DECLARATIONS, KNOWN};
 #[cfg(not(feature = "nodes"))]
 use happens_before::explore::Shrink;
 use happens_before::explore::claims_with_seed;
@@ -33,7 +33,7 @@ impl Explorer {
     /// The scenario's errors, as a list of diagnostics.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str) -> Result<Explorer, JsValue> {
-        let scenario = parse(text, VOCABULARIES).map_err(|wrong| diagnostics(&wrong))?;
+        let scenario = parse(text, DECLARATIONS).map_err(|wrong| diagnostics(&wrong))?;
         Ok(Explorer {
             text: text.to_string(),
             scenario,
@@ -50,7 +50,7 @@ impl Explorer {
         let protocol = KNOWN.iter().find(|it| it.declaration.name == self.scenario.protocol());
         let Some(protocol) = protocol else { return f64::NAN };
         for seed in from..from.saturating_add(u64::from(count)) {
-            let claims = claims_with_seed(&self.scenario, &protocol.registered, seed);
+            let claims = claims_with_seed(&self.scenario, &protocol, seed);
             match claims.conclusion() {
                 Conclusion::Violated => return seed as f64,
                 conclusion => self.unknown_seeds += u32::from(conclusion != Conclusion::Holds),

@@ -2,7 +2,7 @@
 
 use happens_before::declare::{AdminCommand, Declaration};
 use happens_before::language::check_words;
-use happens_before::run::{Beat, Claim, Outcome, Run, Verdict, former_check_name};
+use happens_before::run::{Beat, Claim, Run, Verdict};
 #[cfg(feature = "nodes")]
 use happens_before_maelstrom::Blame;
 use serde::Serialize;
@@ -79,10 +79,8 @@ impl Description<'_> {
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct CheckView {
     plain: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    former_name: Option<&'static str>,
     formal: String,
-    state: &'static str,
+    state: String,
     status: &'static str,
     detail: String,
     expected: bool,
@@ -97,16 +95,10 @@ impl CheckView {
     /// Converts a verdict.
     pub fn of(verdict: Verdict) -> CheckView {
         CheckView {
-            former_name: former_check_name(&verdict.plain),
             status: verdict.status().word(),
+            state: verdict.outcome().to_ascii_lowercase(),
             plain: verdict.plain,
             formal: verdict.formal,
-            state: match verdict.outcome {
-                Outcome::Holds => "holds",
-                Outcome::Violated => "violated",
-                Outcome::Unknown => "unknown",
-                Outcome::Pending => "pending",
-            },
             detail: verdict.detail,
             expected: verdict.expected,
             line: (verdict.line > 0).then_some(verdict.line),
@@ -164,8 +156,6 @@ pub struct ViolationView {
     event: u32,
     check: &'static str,
     failure: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    former_name: Option<&'static str>,
     statement: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     summary: Option<String>,
@@ -205,7 +195,6 @@ impl ViolationView {
             event: violation.event,
             check: check.plain,
             failure: run.failure_of(check.plain),
-            former_name: former_check_name(check.plain),
             statement: run.with_display_names(&violation.statement),
             summary: evidence.summary.as_ref().map(|it| run.with_display_names(it)),
             hint: evidence.hint.clone(),

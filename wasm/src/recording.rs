@@ -10,7 +10,7 @@ use happens_before::declare::Declaration;
 use happens_before::language::Diagnostic;
 use happens_before::picture::{Outlook, Shape, Size, spacetime};
 use happens_before::recorded::{Recorded, Value, Violated};
-use happens_before::run::{ActionView, Beat, Stop, former_check_name};
+use happens_before::run::{ActionView, Beat, Stop};
 use happens_before::stamps::StampKind;
 use happens_before::view::{MovedNode, StageView};
 use js_sys::{Array, Float64Array, JSON, Reflect, Uint32Array};
@@ -84,8 +84,6 @@ struct ViolationView<'a> {
     time: f64,
     event: u32,
     check: &'a str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    former_name: Option<&'static str>,
     statement: &'a str,
     cause: &'a str,
     cause_time: Option<f64>,
@@ -396,7 +394,6 @@ impl Recording {
             time: *time_us as f64,
             event: *event,
             check,
-            former_name: former_check_name(check),
             statement,
             cause,
             cause_time: cause_us.map(|time_us| time_us as f64),

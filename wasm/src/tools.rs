@@ -3,7 +3,7 @@
 use super::{Engine, diagnostics, micros};
 use crate::cited;
 use crate::objects::object;
-use crate::protocols::{self, KNOWN, VOCABULARIES};
+use crate::protocols::{self, DECLARATIONS, KNOWN};
 use happens_before::export::{self, BlockError, Still, View};
 use happens_before::faults::{FAULTS, Fault};
 use happens_before::language::ChaosKind;
@@ -218,7 +218,7 @@ impl Engine {
     /// `happens_before::language::completions`.
     #[must_use]
     pub fn completions(text: &str, prefix: &str) -> JsValue {
-        object(&completions(text, prefix, VOCABULARIES))
+        object(&completions(text, prefix, DECLARATIONS))
     }
 
     /// The edit that moves an `at` line to another time, or undefined for any other line.
@@ -309,9 +309,9 @@ impl Engine {
     /// Why it cannot run with that protocol.
     pub fn switched(text: &str, protocol: &str) -> Result<JsValue, JsValue> {
         let find = |name: &str| {
-            VOCABULARIES.iter().copied().find(|it| it.declaration.name == name).ok_or(Vec::new())
+            DECLARATIONS.iter().copied().find(|it| it.declaration.name == name).ok_or(Vec::new())
         };
-        let switched = parse(text, VOCABULARIES)
+        let switched = parse(text, DECLARATIONS)
             .and_then(|scenario| switch(text, find(scenario.protocol())?, find(protocol)?));
         switched.map(|other| object(&other)).map_err(|wrong| diagnostics(&wrong))
     }

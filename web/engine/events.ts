@@ -24,8 +24,6 @@ export interface VerdictDetail {
   readonly time: number;
   /** The check's plain name, such as "One leader per term". */
   readonly check: string;
-  /** The name that the check had before it was renamed; missing if it never was. */
-  readonly former_name?: string | undefined;
   readonly state: CheckView["state"];
 }
 

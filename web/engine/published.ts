@@ -1,4 +1,4 @@
-// The engine's data types that the npm package exports. They keep the form in which they were released,
+// The engine's data types that the npm package exports. They are a promise to its users,
 // so they are written by hand. `data.ts` checks that the engine still has their fields.
 
 /** An error in a scenario, such as "unknown action “partion”.", with a hint: "Did you mean partition?" */
@@ -22,15 +22,13 @@ export type CheckStatus = "holds" | "violated" | "unknown" | "not judged" | "not
 
 export interface CheckView {
   plain: string;
-  /** The name that the check had before it was renamed; missing if it never was. */
-  former_name?: string | undefined;
   formal: string;
   /**
    * "holds" includes checks that are not judged, and "pending" means that a check is not due yet.
    */
   state: "holds" | "violated" | "unknown" | "pending";
-  /** The verdict to show, which distinguishes those cases. The engine always sets it. */
-  status?: CheckStatus;
+  /** The verdict to show, which distinguishes those cases. */
+  status: CheckStatus;
   detail: string /* "violated at 1.318 s", "18 operations" */;
   expected: boolean;
   line?: number | undefined;
@@ -51,8 +49,6 @@ export interface Violation {
   check: string;
   /** What has gone wrong, in a few words: "A result is invalid". Recordings do not have it. */
   failure?: string | undefined;
-  /** The name that the check had before it was renamed; missing if it never was. */
-  former_name?: string | undefined;
   statement: string /* "Two leaders in term 2: n1 and n4." */;
   /** The statement without the hint or the quotation from a log that it ends with. */
   summary?: string | undefined;

@@ -3,7 +3,7 @@
 //! resource managers. A node's spontaneous actions are messages to itself, so that the states here
 //! correspond one to one to those of the specification.
 
-use happens_before::check::{Checker, Violation};
+use happens_before::check::{Checker, Findings, Violation};
 use happens_before::declare::{self, Declaration, MessageKind, Symbol};
 use happens_before::explore::exhaust::{Ends, Explored};
 use happens_before::language::OperationCall;
@@ -118,13 +118,13 @@ impl Checker<Node> for Consistent {
         Consistent(None)
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         _: &[EffectOf<Node>],
         _: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         if process.decision.is_some_and(|own| own != *self.0.get_or_insert(own)) {
             found.push(Violation::at_node(0, node, "One commits and another aborts.".into()));

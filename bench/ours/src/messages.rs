@@ -2,7 +2,7 @@
 
 use crate::Done;
 use crate::load::{Load, ROUND_US, listeners};
-use happens_before::declare::{Declaration, MessageKind, Parameter, Symbol, Unit};
+use happens_before::declare::{Declaration, MessageKind, Symbol, Unit, parameter};
 use happens_before::language::OperationCall;
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
@@ -80,13 +80,13 @@ impl Protocol for Datagrams {
     type Machine = KeyValue;
     type Check = ();
     const DECLARATION: &'static Declaration = &Declaration {
-        parameters: &[Parameter {
-            name: "window",
-            unit: Unit::Count,
-            default: (1, 1),
-            range: (1, 10_000),
-            about: "Datagrams that a client keeps under way.",
-        }],
+        parameters: &[parameter(
+            "window",
+            Unit::Count,
+            (1, 1),
+            (1, 10_000),
+            "Datagrams that a client keeps under way.",
+        )],
         ..Declaration::minimal(
             "datagrams",
             &[MessageKind { name: "datagram", sign: Symbol::Carry, label: "datagram" }],

@@ -3,14 +3,14 @@
 
 use crate::checksum::{Applied, Checksum, Payload};
 use crate::events::COMMAND_US;
-use happens_before::check::{Checker, Violation};
+use happens_before::check::{Checker, Findings};
 use happens_before::chunks::Chunked;
 use happens_before::declare::Declaration;
+use happens_before::kit::client::ClientReply;
 use happens_before::language::OperationCall;
 use happens_before::process::{
     BootError, Context, DiskEvent, Effect, EffectOf, NodeId, NodeStatus, Process, RequestId, Stored,
 };
-use happens_before::protocols::client::ClientReply;
 use happens_before::protocols::raft::{self, Config, Raft, Timer};
 use happens_before::world::{Kernel, Protocol, Setup};
 use std::marker::PhantomData;
@@ -127,25 +127,25 @@ impl<C: Checker<Node>> Checker<Proposer> for Within<C> {
         self.0.booted(node, &process.raft, records);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Proposer,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
-        self.0.handled(node, &process.raft, fresh, kernel, found);
+        self.0.after_handler(node, &process.raft, fresh, kernel, found);
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
-        self.0.released(node, records, kernel, found);
+        self.0.after_effects(node, records, kernel, found);
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {

@@ -3,8 +3,8 @@
 use crate::checksum::{Applied, Checksum, Payload};
 use crate::{Cluster, Ticking};
 use happens_before::host::Host;
+use happens_before::kit::client::ClientReply;
 use happens_before::process::{DiskEvent, Effect, EffectOf, NodeId, Process, RequestId, WriteId};
-use happens_before::protocols::client::ClientReply;
 use happens_before::protocols::raft::{self, Config, Raft, Record, Timer};
 use happens_before::world::{Protocol, Setup};
 use std::collections::VecDeque;

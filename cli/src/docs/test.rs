@@ -16,9 +16,9 @@ use happens_before::declare::Declaration;
 use happens_before::export::{BlockError, block_scenario_among};
 use happens_before::language::{Diagnostic, check_words, parse};
 use happens_before::run::{
-    Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Outcome, Run, Verdict, VerdictStatus,
+    Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Run, Verdict, VerdictStatus,
 };
-use happens_before_maelstrom::VOCABULARIES;
+use happens_before_maelstrom::DECLARATIONS;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -221,7 +221,7 @@ fn test(found: &Found, skips_programs: bool) -> Result {
         false => guests::prepare(&text, scenario.module_source(&found.file)).map_err(Some),
     };
     if let Err(why) = prepared {
-        match (why, parse(&text, VOCABULARIES)) {
+        match (why, parse(&text, DECLARATIONS)) {
             (Some(Unrunnable::Invalid(wrong)), _) | (_, Err(wrong)) => {
                 result.problems = wrong.iter().map(|it| unreadable(it, scenario)).collect();
             }
@@ -359,7 +359,10 @@ fn problems(
     let failed = verdicts.iter().filter(|verdict| verdict.fails).map(|verdict| {
         let mut problem = detailed(verdict);
         // Most blocks exist to show an anomaly.
-        if verdict.outcome == Outcome::Violated && !verdict.formal.is_empty() && !verdict.expected {
+        if verdict.status() == VerdictStatus::Violated
+            && !verdict.formal.is_empty()
+            && !verdict.expected
+        {
             let line = format!("expect violated {}", check_words(&verdict.plain));
             problem.what += &format!(". If that is intended, add the line “{line}”");
         }
@@ -371,7 +374,7 @@ fn problems(
     let unspoken = unspoken.map(|line| at(line, "this caption is never shown".to_string()));
     // Undecided checks are listed only if nothing has failed.
     let is_unknown = conclusion == Conclusion::Unknown;
-    let unknown = verdicts.iter().filter(|it| is_unknown && it.outcome == Outcome::Unknown);
+    let unknown = verdicts.iter().filter(|it| is_unknown && it.is_undecided());
     let unknown = unknown.map(detailed);
     let spent = limit.map(|limit| at(0, play::cut_short_at(run.time_us(), limit)));
     let mut problems: Vec<Problem> =

@@ -6,7 +6,7 @@ use crate::shared::input;
 use crate::shared::output::{out, out_line};
 use crate::shared::status::Status;
 use happens_before::language::parse;
-use happens_before_maelstrom::VOCABULARIES;
+use happens_before_maelstrom::DECLARATIONS;
 use std::path::{Path, PathBuf};
 
 /// What to format, and where to.
@@ -33,7 +33,7 @@ pub fn run(arguments: &Arguments) -> Status {
 fn format(file: &Path, arguments: &Arguments) -> Status {
     let Some(source) = input::open(file, Limit::SCENARIO) else { return Status::Unreadable };
     let text = source.text();
-    let canonical = match parse(&text, VOCABULARIES) {
+    let canonical = match parse(&text, DECLARATIONS) {
         Ok(scenario) => scenario.to_string(),
         Err(wrong) => {
             errors::complain(&wrong, &text, &file.display().to_string());

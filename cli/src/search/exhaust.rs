@@ -9,8 +9,8 @@ use happens_before::explore::exhaust::{
     Bounds, Count, Outcome, Search, SearchError, Unsupported, begin, claims_of, counterexample_text,
 };
 use happens_before::language::parse;
-use happens_before::protocols::{DECLARATIONS, VOCABULARIES};
-use happens_before::run::{Claims, Conclusion, former_check_name};
+use happens_before::protocols::DECLARATIONS;
+use happens_before::run::{Claims, Conclusion};
 use serde::Serialize;
 use std::path::Path;
 
@@ -79,8 +79,6 @@ struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     check: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    former_name: Option<&'static str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     statement: Option<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     way: Vec<String>,
@@ -133,7 +131,7 @@ impl Limits {
     fn start_us(&self) -> Option<u64> {
         let Some(time) = &self.from else { return Some(0) };
         let protocol = DECLARATIONS.first()?.name;
-        parse(&format!("protocol {protocol}\nend {time}\n"), VOCABULARIES).ok()?.end_us()
+        parse(&format!("protocol {protocol}\nend {time}\n"), DECLARATIONS).ok()?.end_us()
     }
 }
 
@@ -165,7 +163,7 @@ pub fn run(file: &Path, check: Option<&str>, limits: &Limits) -> Judged {
         Outcome::Violated(way) => counterexample_text(&text, from_us, way),
         _ => None,
     };
-    let read = parse(&text, VOCABULARIES).ok().zip(input::declaration_of(&text));
+    let read = parse(&text, DECLARATIONS).ok().zip(input::declaration_of(&text));
     let (scenario, declaration) = read.ok_or(Status::Unreadable)?;
     let claims = claims_of(search.as_ref(), &scenario, declaration, check);
     tell(search.as_ref(), &claims, &text, small, limits.json);
@@ -207,7 +205,6 @@ fn tell(search: &dyn Search, claims: &Claims, text: &str, small: Option<String>,
             depth: count.depth,
             waiting: count.waiting,
             check,
-            former_name: check.and_then(former_check_name),
             statement: way.map(|way| way.statement.clone()),
             way: way.map_or(Vec::new(), |way| way.steps.clone()),
             text: small,

@@ -19,7 +19,7 @@ use happens_before::language::{Kind, check_called, parse};
 use happens_before::run::{
     Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Run, Verdict, why_switched_off,
 };
-use happens_before_maelstrom::VOCABULARIES;
+use happens_before_maelstrom::DECLARATIONS;
 use happens_before_test::{link, link_note, parallel};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -263,7 +263,7 @@ fn play(text: &str, source: &Source, check: Option<&str>) -> Result<Played, Caus
     let assertions =
         input::declaration_of(text).map(|it| it.checks[usize::from(it.assertions())].plain);
     claims.extend(assertions.map(|name| Claim::new(ClaimKind::Check, name, ClaimStatus::Holds)));
-    if let (Source::Text(_), Ok(scenario)) = (source, parse(text, VOCABULARIES)) {
+    if let (Source::Text(_), Ok(scenario)) = (source, parse(text, DECLARATIONS)) {
         let is_judged = |line: &Kind| matches!(line, Kind::Always(_) | Kind::Never(_));
         claims.skip_lines(&scenario, "the search is for one check", |line| !is_judged(line));
     }

@@ -5,7 +5,6 @@
 use crate::search::seeds::{Seeds, Shard};
 use crate::shared::file::{Limit, warn_if_standard};
 use crate::shared::input;
-use crate::shared::renamed::AboutCheck;
 use happens_before::explore::{Report, Tally};
 use serde::{Deserialize, Serialize};
 use std::fs::{File, OpenOptions};
@@ -35,12 +34,6 @@ pub struct Failure {
     /// A link that opens the small scenario in the playground.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
-}
-
-impl AboutCheck for Failure {
-    fn check(&self) -> &str {
-        &self.check
-    }
 }
 
 /// The name of the first violated check, or empty if there is none.

@@ -34,7 +34,6 @@ pub struct Arguments {
 #[derive(Serialize)]
 struct Summary {
     status: Conclusion,
-    #[serde(serialize_with = "crate::shared::renamed::with_former_names")]
     rows: Vec<Row>,
     /// Pairs of a guarantee and a system model under which no run judged it.
     not_judged: Vec<(String, SystemModel)>,

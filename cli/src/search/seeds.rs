@@ -10,7 +10,7 @@ use happens_before::declare::Declaration;
 use happens_before::explore::{chaos_text, liveness_test, random_bugs, random_run, random_text_of};
 use happens_before::language::{Scenario, Span, parse, set_chaos, set_seed, suggest};
 use happens_before::protocols::{self, find};
-use happens_before_maelstrom::VOCABULARIES;
+use happens_before_maelstrom::DECLARATIONS;
 use std::path::PathBuf;
 
 /// The number of seeds that a thread takes, and records in the resume file, at a time.
@@ -20,7 +20,7 @@ const RAFT: &str = "raft";
 
 /// Warns if a run without an `end` stops so soon after an action that its effect may be missed.
 pub fn warn_of_unsettled_action(text: &str) {
-    let Ok(scenario) = parse(text, VOCABULARIES) else { return };
+    let Ok(scenario) = parse(text, DECLARATIONS) else { return };
     if let Some((line, time_us)) = scenario.unsettled_action() {
         eprintln!(
             "warning: line {line} acts at {}, and the run ends at {}. To see what follows, add a \
@@ -214,7 +214,7 @@ fn quoted(word: &str) -> String {
 }
 
 fn readable(text: &str, name: &str) -> Option<Scenario> {
-    match parse(text, VOCABULARIES) {
+    match parse(text, DECLARATIONS) {
         Ok(scenario) => Some(scenario),
         Err(wrong) => {
             errors::complain(&wrong, text, name);
@@ -234,7 +234,7 @@ impl Source {
             Source::Catalogue { any_rules: true } => chaos_text(seed, &random_bugs(seed)),
             Source::Catalogue { any_rules: false } => chaos_text(seed, &[]),
             // A text that has been parsed once can be parsed again.
-            Source::Text(text) => match parse(text, VOCABULARIES) {
+            Source::Text(text) => match parse(text, DECLARATIONS) {
                 Ok(scenario) => set_seed(text, &scenario, seed),
                 Err(_) => text.clone(),
             },

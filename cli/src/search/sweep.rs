@@ -19,7 +19,7 @@ use happens_before::explore::{
 };
 use happens_before::language::{Span, check_called, parse};
 use happens_before::run::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion};
-use happens_before_maelstrom::VOCABULARIES;
+use happens_before_maelstrom::DECLARATIONS;
 use happens_before_test::{link, link_note, parallel};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -84,7 +84,6 @@ struct Summary {
     missing: Vec<String>,
     never_judged: Vec<NeverJudged>,
     unknown: Vec<u64>,
-    #[serde(serialize_with = "crate::shared::renamed::with_former_names")]
     failures: Vec<Failure>,
 }
 
@@ -203,7 +202,7 @@ fn claims(found: &Found, source: &Source, arguments: &Arguments) -> Claims {
     claims.push(Claim::new(ClaimKind::Check, "Every run passes", status).asked());
     if let Source::Text(text) = source
         && let (Ok(scenario), Some(declaration)) =
-            (parse(text, VOCABULARIES), input::declaration_of(text))
+            (parse(text, DECLARATIONS), input::declaration_of(text))
     {
         claims.append(skipped_by_sweep(&scenario, declaration, arguments.expect));
     }
@@ -231,7 +230,7 @@ fn judges_expectations(source: &Source, arguments: &Arguments) -> bool {
 fn warn_of_expectations(source: &Source, arguments: &Arguments) {
     match source {
         Source::Text(text) if !arguments.expect => {
-            let ignored = parse(text, VOCABULARIES).map_or(0, |it| count_ignored_expectations(&it));
+            let ignored = parse(text, DECLARATIONS).map_or(0, |it| count_ignored_expectations(&it));
             if ignored > 0 {
                 let lines = counted(ignored as u64, "`expect` line");
                 eprintln!(
@@ -326,7 +325,7 @@ fn shrink_some(found: &mut Found, source: &Source, expects: bool, threads: usize
         }
         checks.push(failure.check.clone());
         let text = source.text(failure.seed);
-        let small = match parse(&text, VOCABULARIES) {
+        let small = match parse(&text, DECLARATIONS) {
             _ if !failure.check.is_empty() => shrink(&text, None, threads),
             Ok(scenario) if !expects => {
                 shrink_line(&without_ignored_expectations(&scenario).to_string(), threads)

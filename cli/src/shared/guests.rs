@@ -6,9 +6,9 @@ use crate::shared::status::Status;
 use happens_before::language::{
     Diagnostic, Kind, ModuleLine, Scenario, Value, parse, written_protocol,
 };
-use happens_before::protocols::{PROFILES, Profile};
+use happens_before::protocols::{PROTOCOLS, Registered};
 use happens_before::run::Run;
-use happens_before_maelstrom::{self as maelstrom, ProgramKind, VOCABULARIES, share_sandbox};
+use happens_before_maelstrom::{self as maelstrom, DECLARATIONS, ProgramKind, share_sandbox};
 use happens_before_sandbox::{javascript, wasi};
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -31,12 +31,12 @@ pub fn are_in(text: &str) -> bool {
 
 /// Whether this is the name of such a protocol.
 pub fn is_protocol(name: &str) -> bool {
-    maelstrom::PROFILES.iter().any(|it| it.declaration.name.eq_ignore_ascii_case(name))
+    maelstrom::PROTOCOLS.iter().any(|it| it.declaration.name.eq_ignore_ascii_case(name))
 }
 
 /// Whether it is an exercise whose program the reader has yet to write.
 pub fn is_exercise(text: &str) -> bool {
-    parse(text, VOCABULARIES).is_ok_and(|it| {
+    parse(text, DECLARATIONS).is_ok_and(|it| {
         let has_goal = it.lines().any(|(_, kind)| matches!(kind, Kind::Goal(_)));
         has_goal && it.module().is_none() && it.program().next().is_none()
     })
@@ -44,12 +44,12 @@ pub fn is_exercise(text: &str) -> bool {
 
 /// A valid scenario's `module` line, with its number.
 pub fn module_in(text: &str) -> Option<(u32, ModuleLine)> {
-    are_in(text).then(|| parse(text, VOCABULARIES))?.ok()?.module()
+    are_in(text).then(|| parse(text, DECLARATIONS))?.ok()?.module()
 }
 
 /// How long the clients make requests. None for a built-in protocol.
 pub fn time_limit_us(scenario: &Scenario) -> Option<u64> {
-    let mut declarations = maelstrom::PROFILES.iter().map(|it| it.declaration);
+    let mut declarations = maelstrom::PROTOCOLS.iter().map(|it| it.declaration);
     let declaration = declarations.find(|it| it.name == scenario.protocol())?;
     let parameter = declaration.parameters.iter().find(|it| it.name == "time-limit")?;
     match scenario.parameter(parameter.name) {
@@ -59,8 +59,8 @@ pub fn time_limit_us(scenario: &Scenario) -> Option<u64> {
 }
 
 /// The protocols among which to look for this scenario's.
-pub fn protocols_for(text: &str) -> &'static [Profile] {
-    if are_in(text) { maelstrom::PROFILES } else { PROFILES }
+pub fn protocols_for(text: &str) -> &'static [Registered] {
+    if are_in(text) { maelstrom::PROTOCOLS } else { PROTOCOLS }
 }
 
 /// A run of any scenario. If it has a program, call [`prepare`] first.
@@ -73,7 +73,7 @@ pub fn prepare(text: &str, file: &Path) -> Result<(), Unrunnable> {
     if !are_in(text) {
         return Ok(());
     }
-    let scenario = parse(text, VOCABULARIES).map_err(Unrunnable::Invalid)?;
+    let scenario = parse(text, DECLARATIONS).map_err(Unrunnable::Invalid)?;
     if let Some((line, module)) = scenario.module() {
         let path = locate(&module, file);
         return load_module(&path, module.arguments).map_err(|message| {

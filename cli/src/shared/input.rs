@@ -13,7 +13,7 @@ use happens_before::language::{check_words, parse, resolve_protocol, suggest, su
 use happens_before::protocols::{Registered, find};
 use happens_before::recorded::Recorded;
 use happens_before::run::Run;
-use happens_before_maelstrom::{DECLARATIONS, VOCABULARIES};
+use happens_before_maelstrom::DECLARATIONS;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -116,13 +116,14 @@ pub fn read_playable(path: &Path) -> Result<String, Status> {
 
 /// The declaration of a scenario's protocol, or `None` if the scenario does not parse.
 pub fn declaration_of(text: &str) -> Option<&'static Declaration> {
-    let scenario = parse(text, VOCABULARIES).ok()?;
+    let scenario = parse(text, DECLARATIONS).ok()?;
     DECLARATIONS.iter().find(|known| known.name == scenario.protocol()).copied()
 }
 
 /// The built-in protocol with this name or alias. Prints an error if there is none.
 pub fn protocol(name: &str) -> Option<&'static Registered> {
-    let found = find(name);
+    let named = resolve_protocol(name, DECLARATIONS).filter(|(_, mode)| mode.is_none());
+    let found = named.and_then(|(it, _)| find(it.name));
     if found.is_none() {
         complain_of_protocol(name);
     }
@@ -134,7 +135,7 @@ pub fn complain_of_protocol(name: &str) {
     if guests::is_protocol(name) {
         eprintln!("error: {name} needs a program, so it has no random scenarios.");
     } else if let Some((_, Some(Mode { protocol, parameter, value, .. }))) =
-        resolve_protocol(name, VOCABULARIES)
+        resolve_protocol(name, DECLARATIONS)
     {
         eprintln!(
             "error: {name} is the protocol {protocol} with “set {parameter} {value}”. Name \
@@ -143,7 +144,7 @@ pub fn complain_of_protocol(name: &str) {
     } else if let Some(declaration) = catalogue::find(name).and_then(|it| declaration_of(it.text)) {
         eprintln!("error: {name} is a scenario. Its protocol is {}.", declaration.name);
     } else {
-        eprintln!("error: unknown protocol “{name}”. {}", suggest_protocol(name, VOCABULARIES));
+        eprintln!("error: unknown protocol “{name}”. {}", suggest_protocol(name, DECLARATIONS));
     }
 }
 

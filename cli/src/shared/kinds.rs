@@ -2,7 +2,7 @@
 
 use crate::shared::recordings::is_recording;
 use happens_before::language::parse;
-use happens_before_maelstrom::VOCABULARIES;
+use happens_before_maelstrom::DECLARATIONS;
 use std::path::Path;
 
 /// What a file holds.
@@ -19,7 +19,7 @@ pub enum Kind {
 impl Kind {
     /// The kind of a file with this name and this text, if it is clear.
     pub fn of(path: &Path, text: &str) -> Option<Kind> {
-        if parse(text, VOCABULARIES).is_ok() {
+        if parse(text, DECLARATIONS).is_ok() {
             return Some(Kind::Scenario);
         }
         if is_recording(text) {

@@ -13,7 +13,6 @@ pub mod play;
 pub mod protocol_names;
 pub mod recording;
 pub mod recordings;
-pub mod renamed;
 mod server;
 pub mod serving;
 pub mod shrink;

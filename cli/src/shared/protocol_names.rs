@@ -5,7 +5,7 @@ use crate::shared::output::counted;
 use happens_before::catalogue::{self, CATALOGUE, Entry, FILES};
 use happens_before::declare::Declaration;
 use happens_before::language::{resolve_protocol, suggest};
-use happens_before::protocols::{DECLARATIONS, FOLDERS, VOCABULARIES};
+use happens_before::protocols::{DECLARATIONS, FOLDERS};
 use std::path::Path;
 
 /// The built-in protocol that an argument names, unless it also names a file or a scenario.
@@ -16,7 +16,7 @@ pub fn meant_by(argument: &Path) -> Option<&'static Declaration> {
 
 /// The built-in protocol with this name, alias or mode.
 pub fn named(name: &str) -> Option<&'static Declaration> {
-    resolve_protocol(&name.to_lowercase(), VOCABULARIES).map(|(it, _)| it.declaration)
+    resolve_protocol(&name.to_lowercase(), DECLARATIONS).map(|(it, _)| it.declaration)
 }
 
 /// A protocol's built-in scenarios, in the order in which they are offered.

@@ -2,7 +2,7 @@
 
 use crate::shared::guests;
 use happens_before::explore::{Hit, Progress, Proposal, Shrink, ShrinkError};
-use happens_before::protocols::PROFILES;
+use happens_before::protocols::PROTOCOLS;
 use happens_before_maelstrom::Shrinker;
 use happens_before_test::parallel;
 
@@ -52,7 +52,7 @@ pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, 
 /// The same for a scenario in which an `expect`, `always` or `never` line fails.
 pub fn shrink_line(text: &str, threads: usize) -> Result<Small, ShrinkError> {
     // Users' programs are too slow for the thousands of runs that this may take.
-    Ok(finish(Shrink::of_line(text, PROFILES)?, threads))
+    Ok(finish(Shrink::of_line(text, PROTOCOLS)?, threads))
 }
 
 fn finish(mut shrink: Shrink, threads: usize) -> Small {

@@ -3,7 +3,7 @@
 use super::*;
 use crate::language::{Runs, completions, set_seed};
 use crate::play::{play, play_unjudged};
-use crate::protocols::VOCABULARIES;
+use crate::protocols::DECLARATIONS;
 use crate::run::{Beat, compare};
 
 fn with_a_bug() -> impl Iterator<Item = &'static Entry> {
@@ -153,7 +153,7 @@ fn the_opening_scenario_describes_what_the_user_does() {
 #[test]
 fn notes_are_completed_and_a_misspelt_one_is_reported() {
     let line = "at 1ms say \"Hello.\" # run: fi";
-    let offered = completions("protocol raft\n", line, VOCABULARIES);
+    let offered = completions("protocol raft\n", line, DECLARATIONS);
     assert_eq!(offered.from as usize, line.len() - 2);
     assert!(offered.words.iter().any(|it| it.word == "fixed"));
     assert_eq!(play(&format!("protocol raft\nend 2ms\n{line}\n")).warnings().len(), 1);

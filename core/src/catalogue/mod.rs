@@ -13,9 +13,12 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-pub use happens_before_protocols::catalogue::{CATALOGUE, Entry, FILES, File};
+pub use happens_before_protocols::catalogue::{CATALOGUE, Entry};
+#[doc(hidden)]
+pub use happens_before_protocols::catalogue::{FILES, File};
 
 /// The folder that holds all protocols and their scenarios, from the root of the repository.
+#[doc(hidden)]
 pub const FOLDER: &str = "core/crates/protocols/src";
 
 /// The scenario of this name.
@@ -24,6 +27,7 @@ pub fn find(name: &str) -> Option<&'static Entry> {
 }
 
 /// The path of a scenario's file, from the root of the repository.
+#[doc(hidden)]
 pub fn path(name: &str) -> Option<String> {
     let file = FILES.iter().find(|file| file.name == name)?;
     Some(format!("{FOLDER}/{}/scenarios/{name}.hb", file.folder))
@@ -31,6 +35,7 @@ pub fn path(name: &str) -> Option<String> {
 
 /// Runs every scenario and lists its digest, under a line with the versions of the simulator and
 /// the protocols. A digest may change only with one of those versions.
+#[doc(hidden)]
 pub fn digests() -> String {
     digest_list(CATALOGUE.iter().filter_map(|entry| {
         let mut run = Run::new(entry.text).ok()?;
@@ -40,6 +45,7 @@ pub fn digests() -> String {
 }
 
 /// The same list with the digests that are pinned in the files, without running anything.
+#[doc(hidden)]
 pub fn pinned_digests() -> String {
     digest_list(FILES.iter().map(|file| format!("{} {}\n", file.name, file.digest)))
 }

@@ -4,7 +4,7 @@ use super::*;
 use crate::declare::Symbol;
 use crate::explore::promises;
 use crate::language::{Action, Kind, parse, remove_bug};
-use crate::protocols::VOCABULARIES;
+use crate::protocols::DECLARATIONS;
 use crate::run::Beat;
 
 /// The characters that fit on two lines of the stage.
@@ -31,7 +31,7 @@ fn play(entry: &Entry) -> Run {
 #[test]
 fn every_scenario_is_canonical_and_matches_its_entry() {
     for entry in CATALOGUE {
-        let scenario = parse(entry.text, VOCABULARIES).expect(entry.name);
+        let scenario = parse(entry.text, DECLARATIONS).expect(entry.name);
         assert_eq!(format!("{scenario}"), entry.text, "{}: happens-before fmt", entry.name);
         assert_eq!(scenario.title(), entry.title, "{}", entry.name);
         let kebab = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
@@ -118,18 +118,18 @@ fn captions_fit_and_stories_are_short() {
 #[test]
 fn without_its_bugs_a_scenario_violates_nothing_that_is_promised() {
     for entry in CATALOGUE {
-        let scenario = parse(entry.text, VOCABULARIES).expect(entry.name);
+        let scenario = parse(entry.text, DECLARATIONS).expect(entry.name);
         if scenario.bugs().is_empty() {
             continue;
         }
         let mut text = String::from(entry.text);
         for bug in scenario.bugs() {
-            let broken = parse(&text, VOCABULARIES).expect(entry.name);
+            let broken = parse(&text, DECLARATIONS).expect(entry.name);
             text = remove_bug(&text, &broken, bug);
         }
         let mut run = Run::new(&text).expect(entry.name);
         run.finish();
-        let fixed = parse(&text, VOCABULARIES).expect(entry.name);
+        let fixed = parse(&text, DECLARATIONS).expect(entry.name);
         let promised = |check: u8| promises(&fixed, run.declaration(), usize::from(check));
         let broken = run.violations().iter().find(|violation| promised(violation.check));
         assert!(broken.is_none(), "{}: {broken:?}", entry.name);
@@ -195,7 +195,7 @@ fn a_lost_update_alone_does_not_reach_the_goal_of_two_holders() {
 #[test]
 fn the_opening_scenario_shows_its_captions_at_the_expected_times() {
     let hero = CATALOGUE.iter().find(|entry| entry.hero).expect("a hero");
-    let scenario = parse(hero.text, VOCABULARIES).expect("parses");
+    let scenario = parse(hero.text, DECLARATIONS).expect("parses");
     let crash =
         |kind: &Kind| matches!(kind, Kind::At { time_us: 900_000, action: Action::Crash(_) });
     assert!(scenario.lines().any(|(_, kind)| crash(kind)));

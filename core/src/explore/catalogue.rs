@@ -9,7 +9,7 @@ use crate::draw::Purpose;
 use crate::faults::Fault;
 use crate::language::*;
 use crate::language::{TRAITOR, parse};
-use crate::protocols::{DECLARATIONS, VOCABULARIES};
+use crate::protocols::DECLARATIONS;
 use crate::rng::Rng;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -37,7 +37,7 @@ pub fn chaos_run(seed: u64, bugs: &[String]) -> Scenario {
     let mut rng = Rng::new(seed, Purpose::Generate, 100);
     let first = (seed % entry_count) as usize;
     let entries = CATALOGUE.iter().cycle().skip(first).take(CATALOGUE.len());
-    let mut scenarios = entries.map(|entry| parse(entry.text, VOCABULARIES).unwrap_or_default());
+    let mut scenarios = entries.map(|entry| parse(entry.text, DECLARATIONS).unwrap_or_default());
     let is_small = |scenario: &Scenario| scenario.nodes() <= NODES_MAX;
     let mut scenario = scenarios.find(is_small).unwrap_or_default();
     let protocol = DECLARATIONS.iter().find(|it| it.name == scenario.protocol());
@@ -146,7 +146,7 @@ mod tests {
     fn every_scenario_can_be_read_with_its_chaos() {
         for seed in random_seeds(0..CATALOGUE.len() as u64) {
             let text = chaos_text(seed, &[]);
-            assert_eq!(parse(&text, VOCABULARIES).err(), None, "seed {seed}:\n{text}");
+            assert_eq!(parse(&text, DECLARATIONS).err(), None, "seed {seed}:\n{text}");
         }
     }
 }

@@ -108,6 +108,7 @@ impl Comparison {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     /// What a comparison judges in this finished run of the `original` scenario under some protocol:
     /// the checks, and the `always` and `never` lines that the protocol can express.

@@ -7,7 +7,7 @@ use crate::draw::StableHasher;
 use crate::language::*;
 use crate::language::{Diagnostic, parse};
 use crate::process::NodeId;
-use crate::protocols::{VOCABULARIES, find};
+use crate::protocols::{DECLARATIONS, find};
 use crate::run::expand_chaos;
 use crate::world::jobs::{Configuration, Operations};
 use crate::world::{
@@ -35,7 +35,7 @@ pub struct Frozen {
 /// # Errors
 /// The scenario is invalid.
 pub fn freeze(text: &str) -> Result<Frozen, Vec<Diagnostic>> {
-    let scenario = parse(text, VOCABULARIES)?;
+    let scenario = parse(text, DECLARATIONS)?;
     let Some(protocol) = find(scenario.protocol()) else { return Err(Vec::new()) };
     let until_us = scenario.length_us();
     let mut scenario = expand_chaos(&scenario, protocol.declaration);
@@ -343,14 +343,14 @@ mod tests {
 
     /// The hash of a scenario's trace.
     fn trace_hash_of(text: &str) -> u64 {
-        let scenario = parse(text, VOCABULARIES).expect("parses");
+        let scenario = parse(text, DECLARATIONS).expect("parses");
         let protocol = find(scenario.protocol()).expect("is known");
         trace_hash(&record(&scenario, protocol, scenario.length_us()).trace)
     }
 
     fn frozen(text: &str) -> (Scenario, bool) {
         let frozen = freeze(text).expect("parses");
-        (parse(&frozen.text, VOCABULARIES).expect("the frozen scenario parses"), frozen.exact)
+        (parse(&frozen.text, DECLARATIONS).expect("the frozen scenario parses"), frozen.exact)
     }
 
     #[test]
@@ -410,7 +410,7 @@ mod tests {
         };
         let (mut seen, mut drawn) = (Vec::<String>::new(), 0);
         for entry in crate::catalogue::CATALOGUE {
-            let scenario = parse(entry.text, VOCABULARIES).expect("parses");
+            let scenario = parse(entry.text, DECLARATIONS).expect("parses");
             let protocol = find(scenario.protocol()).expect("is known");
             let is_seen = seen.iter().any(|name| name == scenario.protocol());
             if is_seen || !entry.text.contains(" every ") {
@@ -418,7 +418,7 @@ mod tests {
             }
             let regular = record(&scenario, protocol, 1_000_000);
             let written = expand_workloads(&scenario, &regular).to_string();
-            let again = parse(&written, VOCABULARIES).expect("the rewritten scenario parses");
+            let again = parse(&written, DECLARATIONS).expect("the rewritten scenario parses");
             assert_eq!(
                 requests_of(&regular),
                 requests_of(&record(&again, protocol, 1_000_000)),

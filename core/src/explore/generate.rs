@@ -21,7 +21,7 @@ pub use trial::{System, Trial};
 
 use crate::declare::Declaration;
 use crate::language::*;
-use crate::protocols::profile;
+use crate::protocols::find;
 use crate::rng::Rng;
 use crate::world::RandomRuns;
 use alloc::format;
@@ -60,8 +60,8 @@ struct HintedProtocol {
 
 impl HintedProtocol {
     fn of(protocol: &str) -> Option<HintedProtocol> {
-        let profile = profile(protocol)?;
-        Some(HintedProtocol { declaration: profile.declaration, hints: profile.random_runs? })
+        let registered = find(protocol)?;
+        Some(HintedProtocol { declaration: registered.declaration, hints: registered.random_runs? })
     }
 
     /// The kinds of message from a client to a server: `request` if there is such a kind, and
@@ -109,8 +109,8 @@ pub fn random_run(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
         Some(protocol) => hinted_scenario(protocol, seed, bugs),
         None => generic_scenario(protocol, seed, bugs),
     };
-    if let Some(profile) = profile(protocol) {
-        add_hanging_disk(&mut scenario, profile.declaration, seed);
+    if let Some(registered) = find(protocol) {
+        add_hanging_disk(&mut scenario, registered.declaration, seed);
     }
     scenario
 }
@@ -175,7 +175,7 @@ fn distinct_pair(rng: &mut Rng, max: u64) -> (u64, u64) {
 mod tests {
     use super::*;
     use crate::language::parse;
-    use crate::protocols::{DECLARATIONS, VOCABULARIES};
+    use crate::protocols::DECLARATIONS;
 
     #[test]
     fn every_random_scenario_survives_printing_and_parsing() {
@@ -184,7 +184,7 @@ mod tests {
             for seed in crate::test_seeds::test_seeds(500) {
                 let scenario = random_run(protocol, seed, &[]);
                 let text = scenario.to_string();
-                match parse(&text, VOCABULARIES) {
+                match parse(&text, DECLARATIONS) {
                     Ok(parsed) => assert_eq!(parsed, scenario, "{protocol}, seed {seed}"),
                     Err(errors) => panic!("seed {seed}: {}", errors[0].render(&text, "random.hb")),
                 }

@@ -10,7 +10,7 @@ pub(super) use hanging_disk::STILL_HANGS;
 use crate::declare::{Parameter, Unit};
 use crate::language::*;
 use crate::language::{Draft, parse};
-use crate::protocols::{DECLARATIONS, VOCABULARIES, profile};
+use crate::protocols::{DECLARATIONS, find};
 use alloc::string::ToString;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -130,13 +130,13 @@ pub(super) fn demand_progress_under(
 
 /// Lets the protocol end the faults that it injects through parameters.
 fn end_own_faults(scenario: &mut Scenario, latency_us: u64, core_us: u64) {
-    let Some(profile) = profile(scenario.protocol()) else { return };
+    let Some(registered) = find(scenario.protocol()) else { return };
     let mut draft = Draft::new(&scenario.to_string());
     let before = draft.to_string();
-    (profile.adjust_live)(&mut draft, latency_us, core_us);
+    (registered.adjust_live)(&mut draft, latency_us, core_us);
     let after = draft.to_string();
     if after != before
-        && let Ok(adjusted) = parse(&after, VOCABULARIES)
+        && let Ok(adjusted) = parse(&after, DECLARATIONS)
     {
         *scenario = adjusted;
     }

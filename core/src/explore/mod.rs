@@ -36,8 +36,6 @@ mod tally;
 #[doc(hidden)]
 pub mod vary;
 
-#[doc(hidden)]
-pub use crate::released::explore::*;
 pub use catalogue::{chaos_run, chaos_text, random_bugs};
 pub use check_counts::CheckCounts;
 pub use compare::{Column, Comparison, side_by_side};

@@ -16,8 +16,8 @@ use super::promises::promises;
 use crate::declare::CheckKind;
 use crate::language::*;
 use crate::language::{Diagnostic, check_called, check_words, parse};
-use crate::protocols::{PROFILES, Profile, Registered};
-use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, PLAY_US, profiles, read, world_of};
+use crate::protocols::{PROTOCOLS, Registered};
+use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, PLAY_US, read, world_of};
 use crate::world::World;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -46,7 +46,7 @@ pub enum ShrinkError {
 /// [`text`](Shrink::text) gives the result.
 #[derive(Clone)]
 pub struct Shrink {
-    protocol: Profile,
+    protocol: Registered,
     failure: Failure,
     allowed: Reductions,
     original: Best,
@@ -108,11 +108,10 @@ pub struct Progress {
 #[derive(Clone)]
 pub struct Proposal {
     scenario: Scenario,
-    pub(crate) released: crate::scenario::Scenario,
     cursor: Cursor,
     limit: Limit,
     failure: Failure,
-    protocol: Profile,
+    protocol: Registered,
 }
 
 impl Proposal {
@@ -129,13 +128,12 @@ impl Proposal {
     /// Runs the candidate. Returns where it reproduces the failure, if it does, and the number of
     /// steps taken.
     pub fn play(&self) -> (Option<Hit>, u64) {
-        let is_valid = || parse(&self.scenario.to_string(), &[self.protocol]).is_ok();
+        let is_valid = || parse(&self.scenario.to_string(), &[self.protocol.declaration]).is_ok();
         // A design that has lost a line may be unfit to run at all.
         if self.protocol.declaration.runs_designs() && !is_valid() {
             return (None, 0);
         }
-        let (hit, steps) =
-            reproduce(&self.scenario, &self.protocol.registered, &self.failure, self.limit);
+        let (hit, steps) = reproduce(&self.scenario, &self.protocol, &self.failure, self.limit);
         // Accept only a scenario that still parses when it is printed.
         (hit.filter(|_| is_valid()), steps)
     }
@@ -148,7 +146,7 @@ impl Shrink {
     /// # Errors
     /// The scenario is invalid, the check is unknown, or the run does not violate it.
     pub fn new(text: &str, check: Option<&str>) -> Result<Shrink, ShrinkError> {
-        Shrink::among(text, check, PROFILES)
+        Shrink::among(text, check, PROTOCOLS)
     }
 
     /// Like [`Shrink::new`], but looks up the scenario's protocol in `protocols`, which may come
@@ -159,9 +157,9 @@ impl Shrink {
     pub fn among(
         text: &str,
         check: Option<&str>,
-        protocols: &[impl Copy + Into<Profile>],
+        protocols: &[Registered],
     ) -> Result<Shrink, ShrinkError> {
-        let (scenario, protocol) = read(text, &profiles(protocols)).map_err(ShrinkError::Wrong)?;
+        let (scenario, protocol) = read(text, protocols).map_err(ShrinkError::Wrong)?;
         let wanted = match check {
             Some(name) => {
                 Some(check_called(protocol.declaration, name).ok_or(ShrinkError::NoCheck)?)
@@ -171,7 +169,7 @@ impl Shrink {
         let before = scenario;
         let scenario = without_annotations(&before, |_| false);
         let promised = |check: u8| promises(&scenario, protocol.declaration, usize::from(check));
-        let world = play_until(&scenario, &protocol.registered, |world| match wanted {
+        let world = play_until(&scenario, &protocol, |world| match wanted {
             Some(check) => violates(world, check as u8),
             None => world.violations().iter().any(|violation| promised(violation.check)),
         });
@@ -196,13 +194,10 @@ impl Shrink {
     ///
     /// # Errors
     /// The scenario is invalid, or no such line fails.
-    pub fn of_line(
-        text: &str,
-        protocols: &[impl Copy + Into<Profile>],
-    ) -> Result<Shrink, ShrinkError> {
-        let (before, protocol) = read(text, &profiles(protocols)).map_err(ShrinkError::Wrong)?;
+    pub fn of_line(text: &str, protocols: &[Registered]) -> Result<Shrink, ShrinkError> {
+        let (before, protocol) = read(text, protocols).map_err(ShrinkError::Wrong)?;
         let limit = Limit { time_us: u64::MAX, steps: super::STEPS_MAX, to_end: false };
-        let (world, failed) = first_failed_line(&before, &protocol.registered, limit);
+        let (world, failed) = first_failed_line(&before, &protocol, limit);
         let (number, hit) = failed.ok_or(ShrinkError::Holds)?;
         let line = before.statements[number as usize - 1].kind.clone();
         let scenario = without_annotations(&before, |kind| *kind == line);
@@ -222,16 +217,16 @@ impl Shrink {
         hit: Hit,
         allowed: Reductions,
         keeps: impl Fn(&Kind) -> bool,
-        protocols: &[impl Copy + Into<Profile>],
+        protocols: &[Registered],
     ) -> Result<Shrink, ShrinkError> {
-        let (before, protocol) = read(text, &profiles(protocols)).map_err(ShrinkError::Wrong)?;
+        let (before, protocol) = read(text, protocols).map_err(ShrinkError::Wrong)?;
         let scenario = without_annotations(&before, keeps);
         let failure = Failure { of: Subject::External, also_violated: Vec::new() };
         Ok(Shrink::start(protocol, failure, allowed, before, Best { scenario, hit }))
     }
 
     fn start(
-        protocol: Profile,
+        protocol: Registered,
         failure: Failure,
         allowed: Reductions,
         before: Scenario,
@@ -294,13 +289,12 @@ impl Shrink {
         let mut cursor = self.cursor;
         while !self.is_finished && proposals.len() < count_max {
             let Some((at, scenario)) =
-                next_candidate(&self.best, &self.protocol.registered, self.allowed, cursor)
+                next_candidate(&self.best, &self.protocol, self.allowed, cursor)
             else {
                 break;
             };
             proposals.push(Proposal {
                 limit: self.limit(at),
-                released: (&scenario).into(),
                 scenario,
                 cursor: at,
                 failure: self.failure.clone(),
@@ -396,7 +390,7 @@ impl Shrink {
     /// violated check, so it passes when it is run, unless it is a line that fails.
     pub fn text(&self) -> String {
         let mut scenario = self.smallest().scenario.clone();
-        let world = play_until(&scenario, &self.protocol.registered, |_| false);
+        let world = play_until(&scenario, &self.protocol, |_| false);
         let checks = self.protocol.declaration.checks;
         // List every check that is violated by the end, starting with the one being shrunk.
         let mut violated: Vec<u8> = world.violations().iter().map(|v| v.check).collect();

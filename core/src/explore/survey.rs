@@ -12,7 +12,7 @@ use crate::declare::Declaration;
 use crate::draw::Purpose;
 use crate::language::*;
 use crate::language::{Diagnostic, parse};
-use crate::protocols::{DECLARATIONS, VOCABULARIES, profile};
+use crate::protocols::{DECLARATIONS, find};
 use crate::rng::Rng;
 use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, why_switched_off};
 use alloc::collections::BTreeSet;
@@ -181,7 +181,7 @@ fn play_survey(
         }
         limits.extend(tally.limits().map(ToString::to_string));
         let text = system_text(protocol, settings, seeds.start, system)?;
-        let scenario = parse(&text, VOCABULARIES).unwrap_or_default();
+        let scenario = parse(&text, DECLARATIONS).unwrap_or_default();
         for (index, (row, (broken, seed))) in rows.iter_mut().zip(failures).enumerate() {
             let promised = is_promised_in(&scenario, declared, index, system);
             let has_no_requests = row.promise == PROGRESS && declared.operations.is_empty();
@@ -281,7 +281,7 @@ fn parse_settings(protocol: &str, settings: &str) -> Result<Vec<Statement>, Vec<
     };
     // The settings come first, so that errors have the right line numbers.
     let text = alloc::format!("{settings}\nprotocol {protocol}\n{cluster}\n");
-    let mut statements = parse(&text, VOCABULARIES)?.statements;
+    let mut statements = parse(&text, DECLARATIONS)?.statements;
     statements.retain(|statement| matches!(statement.kind, Kind::Set { .. }));
     Ok(statements)
 }
@@ -291,10 +291,10 @@ fn base_scenario(protocol: &str, settings: &str, seed: u64) -> Result<Scenario, 
     let given = parse_settings(protocol, settings)?;
     let mut rng = Rng::new(seed, Purpose::Generate, 30);
     // Use both generators if the protocol has hints, because they stress it in different ways.
-    if rng.percent(50) || profile(protocol).is_none_or(|it| it.random_runs.is_none()) {
+    if rng.percent(50) || find(protocol).is_none_or(|it| it.random_runs.is_none()) {
         let system = System::Wild;
         let trial = Trial { protocol, lines: settings, bugs: &[], system, nodes: (2, 5) };
-        if let Ok(scenario) = parse(&trial.text(seed), VOCABULARIES) {
+        if let Ok(scenario) = parse(&trial.text(seed), DECLARATIONS) {
             return Ok(scenario);
         }
     }

@@ -11,10 +11,8 @@ use crate::check::{Judgement, Verdict, Violation};
 use crate::declare::{CheckKind, Declaration};
 use crate::language::Diagnostic;
 use crate::language::{Expectation, Kind, Property, Scenario, check_index};
-use crate::protocols::{PROFILES, Profile, Registered, profile};
-use crate::run::{
-    Claim, ClaimKind, ClaimStatus, Claims, Judge, profiles, read, why_switched_off, world_of,
-};
+use crate::protocols::{PROTOCOLS, Registered};
+use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, Judge, read, why_switched_off, world_of};
 use crate::view::Status;
 use crate::world::jobs::{Checks, Configuration};
 use crate::world::{LineClass, TraceEvent, TraceEventKind, World};
@@ -90,7 +88,7 @@ impl Report {
 /// # Errors
 /// The scenario is invalid.
 pub fn judge_run(text: &str, cross_checks: CrossChecks) -> Result<Report, Vec<Diagnostic>> {
-    judge_among(text, cross_checks, false, PROFILES)
+    judge_among(text, cross_checks, false, PROTOCOLS)
 }
 
 /// Like [`judge_run`], but the scenario's `expect` lines must be met too. A violation that the
@@ -102,7 +100,7 @@ pub fn judge_expectations(
     text: &str,
     cross_checks: CrossChecks,
 ) -> Result<Report, Vec<Diagnostic>> {
-    judge_among(text, cross_checks, true, PROFILES)
+    judge_among(text, cross_checks, true, PROTOCOLS)
 }
 
 /// [`judge_expectations`] if `expects` is true, or else [`judge_run`], for a scenario that names one
@@ -114,10 +112,10 @@ pub fn judge_among(
     text: &str,
     cross_checks: CrossChecks,
     expects: bool,
-    protocols: &[impl Copy + Into<Profile>],
+    protocols: &[Registered],
 ) -> Result<Report, Vec<Diagnostic>> {
-    let (scenario, protocol) = read(text, &profiles(protocols))?;
-    let play = |cross_checks| play(&scenario, &protocol.registered, cross_checks, expects);
+    let (scenario, protocol) = read(text, protocols)?;
+    let play = |cross_checks| play(&scenario, &protocol, cross_checks, expects);
     let mut report = play(cross_checks);
     if cross_checks.twice {
         let again = play(CrossChecks { twin: false, search: false, ..cross_checks });
@@ -144,7 +142,7 @@ fn play(
     let mut counter = Counter::new(protocol.declaration);
     // The reference checker tests Raft's properties, so it applies only to protocols that have
     // them.
-    let hints = profile(protocol.declaration.name).and_then(|profile| profile.random_runs);
+    let hints = protocol.random_runs;
     let has_reference = cross_checks.twin && hints.is_some_and(|hints| hints.reference_checker);
     let mut reference = has_reference.then(|| ReferenceChecker::new(world.kernel.servers));
     let counted: Vec<bool> = (0..protocol.declaration.checks.len())

@@ -8,7 +8,7 @@ use super::still::{Still, View, key_instant, still_filling};
 use crate::language::{Diagnostic, set_seed, span_us};
 use crate::picture::Size;
 use crate::picture::sequence::Query;
-use crate::protocols::{PROFILES, Profile};
+use crate::protocols::{PROTOCOLS, Registered};
 use crate::run::{Presentation, Run};
 use alloc::format;
 use alloc::string::String;
@@ -134,7 +134,7 @@ impl BlockError {
 /// # Errors
 /// What is wrong with the options or with the scenario.
 pub fn block(text: &str, options: &str, site_url: &str) -> Result<String, BlockError> {
-    block_among(text, options, site_url, PROFILES)
+    block_among(text, options, site_url, PROTOCOLS)
 }
 
 /// The same for a scenario that names one of these protocols.
@@ -145,7 +145,7 @@ pub fn block_among(
     text: &str,
     options: &str,
     site_url: &str,
-    protocols: &[impl Copy + Into<Profile>],
+    protocols: &[Registered],
 ) -> Result<String, BlockError> {
     let mut values = parse_options(options).map_err(BlockError::Options)?;
     // A block has a picture to show, so its reader needs no engine until it plays.
@@ -174,7 +174,8 @@ pub fn block_among(
     if !site_url.is_empty() {
         html += "<a href=\"";
         escape(&mut html, site_url);
-        html += &format!("#{}\">Open this run</a>", share_fragment(&text, at_us));
+        escape(&mut html, &format!("#{}", share_fragment(&text, at_us)));
+        html += "\">Open this run</a>";
     }
     html += "<pre>";
     escape(&mut html, &text);
@@ -246,7 +247,7 @@ fn picture(run: &mut Run, values: &OptionValues) -> (u64, String) {
 /// # Errors
 /// What is wrong with the options. The scenario is checked only if they give a seed.
 pub fn block_scenario(text: &str, options: &str) -> Result<String, BlockError> {
-    block_scenario_among(text, options, PROFILES)
+    block_scenario_among(text, options, PROTOCOLS)
 }
 
 /// Like [`block_scenario`], for a scenario that names one of these protocols.
@@ -256,7 +257,7 @@ pub fn block_scenario(text: &str, options: &str) -> Result<String, BlockError> {
 pub fn block_scenario_among(
     text: &str,
     options: &str,
-    protocols: &[impl Copy + Into<Profile>],
+    protocols: &[Registered],
 ) -> Result<String, BlockError> {
     with_seed(text, &parse_options(options).map_err(BlockError::Options)?, protocols)
 }
@@ -264,7 +265,7 @@ pub fn block_scenario_among(
 fn with_seed(
     text: &str,
     values: &OptionValues,
-    protocols: &[impl Copy + Into<Profile>],
+    protocols: &[Registered],
 ) -> Result<String, BlockError> {
     let Some(seed) = values[SEED].and_then(|seed| seed.parse().ok()) else {
         return Ok(text.into());
@@ -335,20 +336,10 @@ fn percent_encode(html: &mut String, text: &str) {
     html.extend(utf8_percent_encode(text, ESCAPED));
 }
 
-/// The URL fragment of a share link, as `web/player/features/export/share.ts` reads it. The scenario is in
-/// DEFLATE's stored blocks, which need no compressor.
-fn share_fragment(text: &str, at_us: u64) -> String {
-    const STORED_BYTES_MAX: usize = 65_535;
-    let mut bytes = Vec::new();
-    let mut parts = text.as_bytes().chunks(STORED_BYTES_MAX).peekable();
-    while let Some(part) = parts.next() {
-        let length = part.len() as u16;
-        bytes.push(u8::from(parts.peek().is_none()));
-        bytes.extend(length.to_le_bytes());
-        bytes.extend((!length).to_le_bytes());
-        bytes.extend(part);
-    }
-    format!("1={}&amp;t={at_us}", BASE64_URL_SAFE_NO_PAD.encode(bytes))
+/// The URL fragment of a share link, as `web/player/features/export/share.ts` reads it.
+pub fn share_fragment(text: &str, at_us: u64) -> String {
+    let packed = miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9);
+    format!("1={}&t={at_us}", BASE64_URL_SAFE_NO_PAD.encode(packed))
 }
 
 #[cfg(test)]

@@ -1,6 +1,4 @@
-//! Exports a run, up to its cursor, for other tools: as a ShiViz log, a Jepsen history, a Mermaid
-//! diagram, an SVG picture, a description in sentences or a block of HTML. For a recording, which
-//! can be played back, see [`recorded`](crate::recorded).
+//! Exports a run for other tools. [`still()`] draws it as SVG. The command has the other formats.
 
 mod block;
 mod describe;
@@ -12,16 +10,24 @@ mod spacetime;
 mod still;
 
 #[doc(hidden)]
-pub use crate::released::export::*;
-pub use block::{BlockError, block, block_among, block_scenario, block_scenario_among, options};
+pub use block::{
+    BlockError, block, block_among, block_scenario, block_scenario_among, options, share_fragment,
+};
+#[doc(hidden)]
 pub use describe::describe;
+#[doc(hidden)]
 pub use jepsen::{jepsen, jepsen_of};
+#[doc(hidden)]
 pub use mermaid::{LINES_MAX, mermaid};
+#[doc(hidden)]
 pub use sequence::{
     recorded_sequence, recorded_sequence_words, sequence, sequence_instant, sequence_words,
 };
+#[doc(hidden)]
 pub use shiviz::{SHIVIZ_BYTES_MAX, shiviz, shiviz_within};
-pub use still::{Still, View, key_instant, still, still_in};
+pub use still::{Still, View, still};
+#[doc(hidden)]
+pub use still::{key_instant, still_in};
 
 use crate::world::TraceEventKind;
 

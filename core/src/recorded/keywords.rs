@@ -1,7 +1,7 @@
 //! The keywords that stand for enum values in a recording.
 
 use crate::declare::{Family, Symbol};
-use crate::run::{LineState, Outcome};
+use crate::run::LineState;
 use crate::view::{Flight, Safety, Status};
 use crate::world::{DISK_WORDS, LINK_SETTING_WORDS, TraceEventKind};
 
@@ -36,13 +36,7 @@ pub const SYMBOLS: [(Symbol, &str); 8] = [
     (Symbol::Reply, "Reply"),
 ];
 
-// These two must match how serde writes the last line.
-pub const OUTCOMES: [(Outcome, &str); 4] = [
-    (Outcome::Holds, "Holds"),
-    (Outcome::Violated, "Violated"),
-    (Outcome::Unknown, "Unknown"),
-    (Outcome::Pending, "Pending"),
-];
+// This must match how serde writes the last line.
 pub const LINE_STATES: [(LineState, &str); 5] = [
     (LineState::Header, "header"),
     (LineState::Played, "played"),

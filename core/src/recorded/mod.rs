@@ -19,8 +19,6 @@ mod view;
 #[cfg(feature = "serde")]
 mod write;
 
-#[doc(hidden)]
-pub use crate::released::recorded::*;
 pub use read::{ReadError, Value};
 pub use recording::{Recorded, Violated};
 #[cfg(feature = "serde")]

@@ -7,7 +7,8 @@ use crate::diagram::{Arrangement, Diagram};
 use crate::order::CompactSort;
 use crate::picture::draw_logs_as_figure;
 use crate::run::{
-    Beat, FlagView, LineState, LineView, OperationState, OperationView, Outcome, Verdict, seconds,
+    Beat, FlagView, LineState, LineView, OperationState, OperationView, Verdict, VerdictStatus,
+    seconds,
 };
 use crate::view::{Accused, Flight, MessageView, StageView, recent_losses};
 use alloc::string::{String, ToString};
@@ -98,7 +99,9 @@ impl Recorded {
                 None => !is_check && !at_end,
             };
             if ahead {
-                verdict.outcome = if is_check { Outcome::Holds } else { Outcome::Pending };
+                verdict.status =
+                    if is_check { VerdictStatus::Holds } else { VerdictStatus::NotDue };
+                verdict.is_pending = !is_check;
                 verdict.detail = String::new();
                 verdict.fails = false;
             }
@@ -109,11 +112,10 @@ impl Recorded {
         let own = self.violations.iter().filter(is_own).map(|it| Verdict {
             plain: it.check.clone(),
             formal: it.check.clone(),
-            outcome: Outcome::Violated,
-            detail: alloc::format!("violated at {}", seconds(it.time_us)),
-            expected: false,
-            line: 0,
-            fails: true,
+            ..Verdict::new(
+                VerdictStatus::Violated,
+                alloc::format!("violated at {}", seconds(it.time_us)),
+            )
         });
         self.verdicts.iter().cloned().chain(own).map(|it| at_cursor(&it)).collect()
     }

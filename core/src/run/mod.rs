@@ -19,14 +19,14 @@
 //!
 //! - The *cursor* ([`Run::time_us`]) is the present. Methods describe the run at the cursor unless
 //!   they say otherwise.
-//! - The *head* ([`Run::head_us`]) is the furthest time that has been computed.
+//! - The *head* is the furthest time that has been computed.
 //! - The *end* ([`Run::end_us`]) comes from the scenario's `end` line, if it has one. The cursor
-//!   never passes it. Without one, [`Run::finish`] stops at the run's [length](Run::length_us).
+//!   never passes it. Without one, [`Run::finish`] stops after 10 s, or 5 s after a later line.
 //!
 //! # Seeking
 //!
 //! [`Run::seek`] moves the cursor in either direction. To go back, the run restores an earlier copy
-//! of the simulated [`World`], a *checkpoint*, and replays from there. However the cursor reached a
+//! of the simulated world, a *checkpoint*, and replays from there. However the cursor reached a
 //! time, the world is exactly what a fresh run of the same scenario gives at that time.
 //!
 //! # Editing
@@ -56,22 +56,19 @@
 //!
 //! # Limits
 //!
-//! One call takes at most [`STEPS_PER_CALL`] steps, a trace stops growing at [`EVENTS_MAX`] events,
-//! and checkpoints use at most [`BYTES_MAX`] bytes. [`Limit`] lists the simulator's other limits. A
-//! run that reaches a limit stops early, and its verdicts cover only the part that was played.
-//! [`Run::limit_before`] tells you whether that happened.
+//! One call takes at most 5,000,000 steps, and a trace stops growing at 2,000,000 events.
+//! `docs/reference/limits.md` lists the other limits. A run that reaches one stops early, and its
+//! verdicts cover only the part that was played. [`Run::limit`] names the limit.
 //!
 //! # Long runs
 //!
-//! A run under load, which is one that [measures](crate::measure) something, goes on past those
-//! three limits, up to [`LONG_RUN_EVENTS_MAX`] events. It keeps its first [`EVENTS_MAX`] events, the
-//! *opening*, and cuts the rest into *segments* of an eighth of that. It holds only the cursor's
-//! segment and the one before, and replays others when they are needed. Digests, verdicts and
-//! measurements do not depend on this.
+//! A run under load, which is one that measures something, goes on past those two limits. It keeps
+//! its first 2,000,000 events, the *opening*, and cuts the rest into *segments* of an eighth of that.
+//! It holds only the cursor's segment and the one before, and replays others when they are needed.
+//! Digests, verdicts and measurements do not depend on this.
 //!
-//! Past the opening, [`Run::events`] is therefore a window that begins at [`Run::first_event`], and
-//! questions about causality are answered within it. [`Run::event`] finds any event by its ID, and
-//! [`Run::notable_events`] lists the faults and operations of the whole run.
+//! Past the opening, [`Run::events`] is therefore a window, and questions about causality are
+//! answered within it. [`Run::event`] finds any event by its ID.
 
 mod act;
 mod draw;
@@ -84,63 +81,87 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 
-pub use crate::language::PLAY_US;
+#[doc(inline)]
+pub use crate::diagram::{Causes, Stall};
+#[doc(inline)]
+pub use crate::language::Diagnostic;
 #[doc(hidden)]
-pub use crate::released::run::*;
+pub use crate::language::PLAY_US;
+#[doc(inline)]
+pub use crate::picture::sequence::Transcript;
+#[doc(hidden)]
 pub use act::action_bar::ActionView;
 pub use act::changes::Edit;
+#[doc(hidden)]
 pub use act::menus::Choice;
+#[doc(hidden)]
 pub use draw::highlights::CaptionPoint;
 pub(crate) use draw::outlook::CAPTIONS_SAMPLED_MAX;
+#[doc(hidden)]
 pub use draw::presentation::Presentation;
+#[doc(hidden)]
 pub use explain::account::{Account, Before, Fired, Handled};
+#[doc(hidden)]
 pub use explain::active_faults::FaultNote;
+#[doc(hidden)]
 pub use explain::chronicle::{Chronicle, Link, Order};
 pub use explain::cuts::Cut;
+#[doc(hidden)]
 pub use explain::describe::{seconds, words, words_of};
 pub(crate) use explain::describe::{sentence, with_text};
+#[doc(hidden)]
 pub use explain::divergence::{Divergence, compare};
+#[doc(hidden)]
 pub use explain::operations::{OperationState, OperationView};
 pub(crate) use explain::state_change::merge_fields;
+#[doc(hidden)]
 pub use explain::state_change::{FieldChange, StateChange};
 pub use judge::claims::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion};
-pub use judge::former_names::former_check_name;
+#[doc(hidden)]
 pub use judge::unjudged::why_switched_off;
-pub use judge::verdict::{Outcome, Verdict, VerdictStatus};
+pub use judge::verdict::{Verdict, VerdictStatus};
+#[doc(hidden)]
 pub use judge::{GoalView, Shortfall};
+#[doc(hidden)]
 pub use measure::counts::{Counts, KindCount, Path};
+#[doc(hidden)]
 pub use measure::measurements::Measurements;
 pub use measure::partition_report::{PartitionReport, Side};
+#[doc(hidden)]
 pub use narration::captions::Beat;
+#[doc(hidden)]
 pub use narration::cite::cite;
+#[doc(hidden)]
 pub use play::build::world_among;
+#[doc(hidden)]
 pub use play::checkpoints::BYTES_MAX;
 pub use play::cursor::Stop;
+#[doc(hidden)]
 pub use play::line_effects::{AppliedAction, Departure, FlagView, LineState, LineView};
+#[doc(hidden)]
 pub use play::trace::LONG_RUN_EVENTS_MAX;
 #[cfg(feature = "serde")]
 pub(crate) use play::trace::is_routine;
+#[doc(hidden)]
 pub use play::yielding::StepGuard;
+#[doc(hidden)]
 pub use tasks::{Assessment, Change};
 
 use crate::check::Violation;
 use crate::declare::Declaration;
-use crate::language::Scenario;
-use crate::language::{Diagnostic, parse};
-use crate::protocols::{PROFILES, Profile};
+use crate::language::{Scenario, parse};
+use crate::protocols::{PROTOCOLS, Registered};
 use crate::stamps::Stamps;
-use crate::world::World;
 #[cfg(doc)]
-use crate::world::{Limit, TraceEvent};
+use crate::world::TraceEvent;
+use crate::world::World;
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::cell::{OnceCell, RefCell};
 use draw::lost_entries::LostEntryCache;
 pub(crate) use judge::Judge;
-pub(crate) use play::build::{
-    expand_chaos, parameters_at, parameters_of, profiles, read, world_of,
-};
+pub(crate) use play::build::{expand_chaos, parameters_at, parameters_of, read, world_of};
 use play::checkpoints::Checkpoints;
 use play::trace::Trace;
 use play::trace_index::TraceIndex;
@@ -149,6 +170,7 @@ use play::yielding::Yielding;
 /// The most steps that one call of [`Run::advance`], [`Run::seek`] or [`Run::finish`] takes. A run
 /// that never gets past one instant therefore cannot hang its caller. In a long run the count starts
 /// again with each segment.
+#[doc(hidden)]
 pub const STEPS_PER_CALL: u64 = 5_000_000;
 
 /// Roughly how much counted work guest programs may do in one call of `advance`.
@@ -156,37 +178,29 @@ const GUEST_WORK_PER_CALL: u64 = 5_000_000;
 
 /// The number of events at which a run stops, which is 64 MB of trace. A run under load becomes a
 /// [long run](self#long-runs) instead, unless it makes so many in one second of virtual time.
+#[doc(hidden)]
 pub const EVENTS_MAX: usize = 2_000_000;
 
 /// A scenario being played: the simulated world, the trace of its events, and the verdicts so far.
 ///
-/// The [module's page](self) explains the cursor, the head, editing, verdicts and limits.
+/// The [module's page](self) explains the cursor, editing, verdicts and limits.
 ///
 /// # Methods by purpose
 ///
 /// | To | Use |
 /// |---|---|
 /// | Start | [`new`](Self::new), or [`among`](Self::among) for a protocol of your own |
-/// | Play | [`finish`](Self::finish), [`advance`](Self::advance), [`step`](Self::step) |
-/// | Rewind | [`seek`](Self::seek), [`step_back`](Self::step_back) |
-/// | Tell the time | [`time_us`](Self::time_us), [`head_us`](Self::head_us), [`end_us`](Self::end_us), [`length_us`](Self::length_us), [`limit`](Self::limit) |
-/// | Change the scenario | [`act`](Self::act), [`edit`](Self::edit) |
-/// | Prepare a change | [`preview`](Self::preview), [`retimed`](Self::retimed), [`switched`](Self::switched), [`without_bug`](Self::without_bug), [`button_text`](Self::button_text) |
-/// | Judge | [`claims`](Self::claims), [`verdicts`](Self::verdicts), [`violation`](Self::violation), [`goals`](Self::goals), [`warnings`](Self::warnings) |
-/// | Look at nodes and clients | [`inspect`](Self::inspect), [`active_faults`](Self::active_faults), [`operations`](Self::operations), [`world`](Self::world) |
-/// | Read the trace | [`events`](Self::events), [`event`](Self::event), [`notable_events`](Self::notable_events), [`digest`](Self::digest), [`words_of`], [`compare`] |
-/// | Explain | [`evidence`](Self::evidence), [`proof`](Self::proof), [`causes`](Self::causes), [`transcript`](Self::transcript), [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
-/// | Follow causality | [`relation`](Self::relation), [`past`](Self::past), [`future`](Self::future), [`cuts`](Self::cuts) |
-/// | Measure | [`counts`](Self::counts), [`partition_report`](Self::partition_report), [`Measurements::of`] |
-/// | Examine a design | [`design`](Self::design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design), [`data_errors`](Self::data_errors) |
-/// | Draw | [`diagram`](Self::diagram), [`stage`](Self::stage), [`outlook`](Self::outlook) |
-/// | Mark an answer | [`assess`](Self::assess), [`shortfalls`](Self::shortfalls), [`changes`](Self::changes), [`end_needed`](Self::end_needed) |
-/// | Build a player | [`story`](Self::story), [`beats`](Self::beats), [`lines`](Self::lines), [`flags`](Self::flags), [`actions`](Self::actions), [`menu`](Self::menu) |
+/// | Play and rewind | [`finish`](Self::finish), [`seek`](Self::seek), [`step`](Self::step), [`step_back`](Self::step_back), [`time_us`](Self::time_us), [`limit`](Self::limit) |
+/// | Judge | [`claims`](Self::claims), [`verdicts`](Self::verdicts), [`violations`](Self::violations), [`stall`](Self::stall) |
+/// | Change the scenario | [`act`](Self::act), [`edit`](Self::edit), [`text`](Self::text) |
+/// | Look at nodes and events | [`inspect`](Self::inspect), [`events`](Self::events), [`digest`](Self::digest) |
+/// | Explain | [`evidence`](Self::evidence), [`proof`](Self::proof), [`causes`](Self::causes), [`transcript`](Self::transcript), [`missed_deadline`](Self::missed_deadline) |
+/// | Analyse | [`cuts`](Self::cuts), [`partition_report`](Self::partition_report) |
 ///
 /// # Play and judge
 ///
 /// ```
-/// use happens_before::run::{Run, VerdictStatus};
+/// use happens_before::run::{Conclusion, Run, VerdictStatus};
 ///
 /// let mut run = Run::new(
 ///     "protocol raft
@@ -200,9 +214,8 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// let expectation = |run: &Run| run.verdicts().pop().expect("expectations come last");
 /// assert_eq!(expectation(&run).status(), VerdictStatus::NotDue);
 ///
-/// let verdicts = run.finish();
-/// assert_eq!(run.limit_before(2_000_000), None); // It was played to its end.
-/// assert!(verdicts.iter().all(|verdict| !verdict.fails));
+/// run.finish();
+/// assert_eq!(run.claims().conclusion(), Conclusion::Holds);
 /// assert_eq!(expectation(&run).status(), VerdictStatus::Holds);
 /// ```
 ///
@@ -220,11 +233,10 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// assert!(run.step_back());
 /// assert_eq!(run.events().len(), events);
 ///
-/// // Going to the end and back gives the same run, and the head stays at the end.
+/// // Going to the end and back gives the same run.
 /// assert_eq!(run.seek(5_000_000), Stop::Ended);
 /// run.seek(500_000);
 /// assert_eq!(run.digest(), digest);
-/// assert_eq!((run.time_us(), run.head_us()), (500_000, 2_000_000));
 /// ```
 ///
 /// # Add a fault
@@ -240,7 +252,6 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// assert_eq!(edit.at, 1_000_001);
 /// assert!(run.text().contains("crash leader"));
 /// run.finish();
-/// assert_eq!(run.counts().leaders, 2); // The other two nodes elected a new one.
 ///
 /// // The edited scenario reproduces the run.
 /// let mut replay = Run::new(run.text()).expect("a valid scenario");
@@ -268,10 +279,9 @@ pub const EVENTS_MAX: usize = 2_000_000;
 pub struct Run {
     text: String,
     scenario: Scenario,
-    pub(crate) released: OnceCell<crate::scenario::Scenario>,
     /// The protocols that the scenario may name.
-    known: Rc<[Profile]>,
-    protocol: Profile,
+    known: Rc<[Registered]>,
+    protocol: Registered,
     names: Vec<String>,
     /// The world at the cursor. It always equals that of a fresh run at the same time.
     world: World,
@@ -289,7 +299,7 @@ pub struct Run {
     narration: RefCell<narration::NarrationCache>,
     picture_notes: OnceCell<draw::picture_notes::PictureNotes>,
     causes: explain::causes::CauseCache,
-    missed_deadline: OnceCell<crate::diagram::Stall>,
+    missed_deadline: OnceCell<Stall>,
     outlook: OnceCell<crate::picture::Outlook>,
     yielding: Yielding,
     presentation: Presentation,
@@ -301,35 +311,33 @@ impl Run {
     /// # Errors
     /// Returns a diagnostic for each mistake in the scenario.
     pub fn new(text: &str) -> Result<Run, Vec<Diagnostic>> {
-        Run::among(text, PROFILES).map_err(play::build::mention_selection)
+        Run::among(text, PROTOCOLS).map_err(play::build::mention_selection)
     }
 
     /// Like [`new`](Run::new), but the scenario must name one of the `known` protocols. They may
-    /// come from any crate, and are listed by their [`Profile`] or as `Registered`.
+    /// come from any crate, and are listed with [`Registered::of`].
     ///
     /// # Errors
     /// Returns a diagnostic for each mistake in the scenario.
-    pub fn among(text: &str, known: &[impl Copy + Into<Profile>]) -> Result<Run, Vec<Diagnostic>> {
-        let known = profiles(known);
-        let (scenario, protocol) = read(text, &known)?;
+    pub fn among(text: &str, known: &[Registered]) -> Result<Run, Vec<Diagnostic>> {
+        let (scenario, protocol) = read(text, known)?;
         Ok(Run::start(text.to_string(), scenario, known.into(), protocol, Trace::new(EVENTS_MAX)))
     }
 
     fn start(
         text: String,
         scenario: Scenario,
-        known: Rc<[Profile]>,
-        protocol: Profile,
+        known: Rc<[Registered]>,
+        protocol: Registered,
         trace: Trace,
     ) -> Run {
-        let world = play::build::world_of(&scenario, &protocol.registered);
+        let world = play::build::world_of(&scenario, &protocol);
         let names = world.kernel.ids().map(|id| world.kernel.name_of(id)).collect();
         let index = TraceIndex::new(&scenario, protocol.declaration, &world);
         let judge = Judge::new(&scenario, protocol.declaration, &world);
         let mut run = Run {
             text,
             scenario,
-            released: OnceCell::new(),
             known,
             protocol,
             names,
@@ -359,12 +367,14 @@ impl Run {
 
     /// Stops taking checkpoints, so a run that has none yet rewinds by replaying from the start. A
     /// program that plays only short runs then never executes the code that copies a world.
+    #[doc(hidden)]
     pub fn keep_no_checkpoints(&mut self) {
         self.checkpoints.stop();
     }
 
     /// Stops recording the calls of a design's requests. The run is faster, but has no waterfalls, and
     /// its diagnosis cannot say where requests spend their time.
+    #[doc(hidden)]
     pub fn keep_no_spans(&mut self) {
         self.world.kernel.keeps_spans = false;
     }
@@ -375,11 +385,13 @@ impl Run {
     }
 
     /// The parsed scenario.
+    #[doc(hidden)]
     pub fn parsed(&self) -> &Scenario {
         &self.scenario
     }
 
     /// The protocol's declaration: its messages, parameters, checks and bugs.
+    #[doc(hidden)]
     pub fn declaration(&self) -> &'static Declaration {
         self.protocol.declaration
     }
@@ -396,6 +408,7 @@ impl Run {
     }
 
     /// The furthest time that has been computed, in virtual µs.
+    #[doc(hidden)]
     pub fn head_us(&self) -> u64 {
         self.head_us
     }
@@ -406,16 +419,19 @@ impl Run {
     }
 
     /// How long [`finish`](Run::finish) plays, in virtual µs. See [`Scenario::length_us`].
+    #[doc(hidden)]
     pub fn length_us(&self) -> u64 {
         self.scenario.length_us()
     }
 
     /// Whether the cursor is at the scenario's end.
+    #[doc(hidden)]
     pub fn ended(&self) -> bool {
         self.end_us().is_some_and(|end_us| self.now_us >= end_us)
     }
 
     /// The number of simulator steps up to the cursor.
+    #[doc(hidden)]
     pub fn steps(&self) -> u64 {
         self.world.kernel.steps
     }
@@ -426,6 +442,7 @@ impl Run {
     }
 
     /// The world at the cursor.
+    #[doc(hidden)]
     pub fn world(&self) -> &World {
         &self.world
     }
@@ -437,6 +454,7 @@ impl Run {
     }
 
     /// When the next step is due, in virtual µs. Returns `None` if nothing is scheduled.
+    #[doc(hidden)]
     pub fn next_time(&mut self) -> Option<u64> {
         self.world.next_time()
     }
@@ -447,10 +465,11 @@ impl Run {
     }
 
     fn parse_scenario(&self, text: &str) -> Result<Scenario, Vec<Diagnostic>> {
-        parse(text, &self.known)
+        parse(text, &play::build::declarations(&self.known))
     }
 
     /// The number of checkpoints, and the bytes that they own.
+    #[doc(hidden)]
     pub fn checkpoints(&self) -> (usize, usize) {
         (self.checkpoints.len(), self.checkpoints.bytes())
     }
@@ -464,6 +483,7 @@ impl Run {
     /// How the lines about the whole run that are not due yet would be judged if it ended at the
     /// cursor. That includes a design's `goal` lines. Only a run without an `end` has such verdicts,
     /// because a player never reaches its end.
+    #[doc(hidden)]
     pub fn verdicts_so_far(&self) -> Vec<Verdict> {
         match self.end_us() {
             Some(_) => Vec::new(),
@@ -473,6 +493,7 @@ impl Run {
 
     /// When an `expect`, `always` or `never` line was first found not to hold, with its number. It
     /// may be after the cursor, up to the head.
+    #[doc(hidden)]
     pub fn first_failed_line(&self) -> Option<(u32, u64)> {
         self.judge.first_failed_line()
     }
@@ -484,6 +505,7 @@ impl Run {
     }
 
     /// The scenario's `goal` lines, and which of them have been reached by the cursor.
+    #[doc(hidden)]
     pub fn goals(&self) -> Vec<GoalView> {
         self.judge.goals(self.now_us)
     }

@@ -276,24 +276,28 @@ fn a_failed_expectation_reports_the_actual_value() {
 }
 
 /// The outcome and detail of each of a scenario's expectations at its end.
-fn expected(text: &str) -> Vec<(Outcome, String)> {
+fn expected(text: &str) -> Vec<(VerdictStatus, String)> {
     let mut run = Run::new(text).unwrap_or_else(|invalid| panic!("{invalid:?}"));
     let verdicts = run.finish().into_iter().filter(|verdict| verdict.formal.is_empty());
-    verdicts.map(|verdict| (verdict.outcome, verdict.detail)).collect()
+    verdicts.map(|verdict| (verdict.status(), verdict.detail)).collect()
 }
 
 #[test]
 fn a_missing_field_or_an_open_deadline_does_not_hold() {
     let unknown = expected("protocol raft\nend 1s\nnever n3 role leader\nnever n3 state leader\n");
     let (outcome, why) = &unknown[0];
-    assert_eq!(*outcome, Outcome::Violated);
+    assert_eq!(*outcome, VerdictStatus::Violated);
     assert!(why.ends_with("n3 has no field called role"), "{why}");
-    assert_eq!(unknown[1].0, Outcome::Violated, "it leads");
+    assert_eq!(unknown[1].0, VerdictStatus::Violated, "it leads");
     let early = "protocol raft\nat 900ms crash all\nend 1s\nexpect leader within 2s of crash\n";
-    assert_eq!(expected(early)[0].0, Outcome::Pending);
+    assert_eq!(expected(early)[0].0, VerdictStatus::NotDue);
     let key = "protocol raft\nclient c1 every 50ms put state leader\nend 2s\n\
                expect n1 state leader\n";
-    assert_eq!(expected(key)[0].0, Outcome::Violated, "a client's key is not the node's state");
+    assert_eq!(
+        expected(key)[0].0,
+        VerdictStatus::Violated,
+        "a client's key is not the node's state"
+    );
 }
 
 #[test]

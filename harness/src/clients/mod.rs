@@ -16,8 +16,10 @@ mod request;
 pub(crate) mod silence;
 pub(crate) mod survival;
 
+pub use protocol::WithClients;
 pub(crate) use protocol::is_store;
-pub use protocol::{Member, Message, WithClients};
+#[doc(hidden)]
+pub use protocol::{Member, Message};
 pub use request::{Operation, Reply, Request, RequestId, StateMachine};
 
 use crate::library::{Io, Node, NodeId, WriteId};

@@ -3,7 +3,9 @@
 use super::client::Client;
 use super::{Attempt, Request, RequestId, Response, Store};
 use crate::library::{CONNECTION, Cluster, Hosted, MESSAGE, NodeId, Packet, Record};
-use happens_before::declare::{Declaration, MessageKind, Parameter, Symbol, Unit, message};
+use happens_before::declare::{
+    Declaration, MessageKind, Parameter, Symbol, Unit, message, parameter,
+};
 use happens_before::language::OperationCall;
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
@@ -43,6 +45,14 @@ pub struct Settings {
     pub(super) first_servers: Vec<Option<NodeId>>,
 }
 
+const CLIENT_TIMEOUT: Parameter = parameter(
+    "client-timeout",
+    Unit::Duration,
+    (500_000, 500_000),
+    (1_000, 600_000_000),
+    "How long a client waits for a reply.",
+);
+
 impl<S: Store> Protocol for WithClients<S> {
     type Process = Member<S>;
     type Machine = KeyValue;
@@ -53,13 +63,7 @@ impl<S: Store> Protocol for WithClients<S> {
         let kinds = MESSAGES.split_at(FIRST_PEER_KIND as usize + library.messages.len()).0;
         Declaration {
             title: TITLE,
-            parameters: &[Parameter {
-                name: "client-timeout",
-                unit: Unit::Duration,
-                default: (500_000, 500_000),
-                range: (1_000, 600_000_000),
-                about: "How long a client waits for a reply.",
-            }],
+            parameters: &[CLIENT_TIMEOUT],
             orders: library.orders,
             faults: library.faults,
             ..Declaration::minimal(library.name, kinds)

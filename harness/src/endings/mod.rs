@@ -41,7 +41,7 @@ impl<P: Protocol> Harness<P> {
         if played.found.is_some() || self.scenario.is_some() || !is_wanted {
             return Ok(played);
         }
-        let scenario = parse(&original, &[P::DECLARATION])?;
+        let scenario = parse(&original, &[Self::DECLARATION])?;
         if let Some(other) = self.without_power_cut(&scenario) {
             let (other, again) = self.play_and_settle(other)?;
             if again.found.is_some() {
@@ -69,14 +69,14 @@ impl<P: Protocol> Harness<P> {
         let Some(early) = played.ended_early.filter(|_| self.has_kept_scenario()) else {
             return Ok((text, played));
         };
-        let longer = self.played_on(&parse(&text, &[P::DECLARATION])?, early);
+        let longer = self.played_on(&parse(&text, &[Self::DECLARATION])?, early);
         self.play(&longer, false).map(|played| (longer, played))
     }
 
     /// Plays a run again for longer and without its clients, if it needs that.
     fn settle(&self, text: String, played: Played) -> Outcome {
         let Some(unsettled) = played.unsettled else { return Ok((text, played)) };
-        let longer = self.extended(&parse(&text, &[P::DECLARATION])?, unsettled);
+        let longer = self.extended(&parse(&text, &[Self::DECLARATION])?, unsettled);
         let mut again = self.play(&longer, false)?;
         again.judged = again.judged.or(played.judged);
         Ok((longer, again))

@@ -1,18 +1,16 @@
 //! An auction with its own state machine and checker, written without the kit's macros.
 
 use happens_before_test::Harness;
-use happens_before_test::happens_before::check::{Checker, Violation};
+use happens_before_test::happens_before::check::{Checker, Findings, Violation};
 use happens_before_test::happens_before::declare::{
     self, Argument, Declaration, Operation, Symbol,
 };
+use happens_before_test::happens_before::kit::client::{Client, ClientReply, RetryPolicy, Served};
+use happens_before_test::happens_before::language::OperationCall;
 use happens_before_test::happens_before::machine::Machine;
 use happens_before_test::happens_before::process::{
     BootError, Context, Effect, EffectOf, NodeId, Process, RequestId, Role, Stored, Wire,
 };
-use happens_before_test::happens_before::protocols::client::{
-    Client, ClientReply, RetryPolicy, Served,
-};
-use happens_before_test::happens_before::scenario::OperationCall;
 use happens_before_test::happens_before::world::{Kernel, Protocol, Setup};
 use std::collections::BTreeMap;
 use std::fmt::{self, Display};
@@ -88,13 +86,13 @@ impl Checker<Node> for NeverFalls {
         NeverFalls(BTreeMap::new())
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         _process: &Node,
         effects: &[EffectOf<Node>],
         _kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in effects {
             let Effect::Reply { response: Answer::Highest(lot, bid), .. } = effect else {

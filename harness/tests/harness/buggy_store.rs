@@ -2,16 +2,14 @@
 //! kit.
 
 use happens_before_test::happens_before::declare::{
-    CheckInfo, Declaration, MessageKind, Parameter, Symbol, Unit,
+    CheckInfo, Declaration, MessageKind, Symbol, Unit, parameter,
 };
+use happens_before_test::happens_before::kit::client::{Client, ClientReply, RetryPolicy, Served};
+use happens_before_test::happens_before::language::OperationCall;
 use happens_before_test::happens_before::machine::{Answer, Command, KeyValue, Machine};
 use happens_before_test::happens_before::process::{
     BootError, Context, NodeId, NodeStatus, Process, RequestId, Role, Stored, Wire, WriteId,
 };
-use happens_before_test::happens_before::protocols::client::{
-    Client, ClientReply, RetryPolicy, Served,
-};
-use happens_before_test::happens_before::scenario::OperationCall;
 use happens_before_test::happens_before::world::{Protocol, Setup};
 use std::hash::{BuildHasher, RandomState};
 use std::rc::Rc;
@@ -163,13 +161,7 @@ impl Protocol for BuggyStore {
     type Check = ();
     const DECLARATION: &'static Declaration = &Declaration {
         nodes: (1, 5),
-        parameters: &[Parameter {
-            name: "bug",
-            unit: Unit::Count,
-            default: (0, 0),
-            range: (0, 20),
-            about: "Which bug the store has.",
-        }],
+        parameters: &[parameter("bug", Unit::Count, (0, 0), (0, 20), "Which bug the store has.")],
         ..Declaration::minimal(
             "buggy",
             &[

@@ -1,11 +1,11 @@
 //! A custom state machine, which hands out numbered tickets, replicated by the built-in Raft.
 
 use happens_before_test::Harness;
-use happens_before_test::happens_before::declare::{Declaration, Operation};
+use happens_before_test::happens_before::kit::{
+    Declaration, Operation, OperationCall, Protocol, Setup,
+};
 use happens_before_test::happens_before::machine::{Machine, Replicated};
 use happens_before_test::happens_before::protocols::raft::{Config, Invariants, Node, Raft};
-use happens_before_test::happens_before::scenario::OperationCall;
-use happens_before_test::happens_before::world::{Protocol, Setup};
 
 /// The last ticket given out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -2,8 +2,9 @@
 
 use happens_before_test::Harness;
 use happens_before_test::happens_before::kit::*;
-use happens_before_test::happens_before::protocols::echo::{self, Echo};
-use happens_before_test::happens_before::run::{Outcome, Run, Verdict, VerdictStatus};
+use happens_before_test::happens_before::protocols::echo::Echo;
+use happens_before_test::happens_before::run::{Run, Verdict, VerdictStatus};
+use happens_before_test::happens_before::world::{CommandOf, ConfigOf, MachineOf, ProcessOf};
 
 checks! {
     enum Invariant {
@@ -18,17 +19,17 @@ checks! {
 struct Judged;
 
 impl Protocol for Judged {
-    type Process = echo::Node;
-    type Machine = echo::Mirror;
+    type Process = ProcessOf<Echo>;
+    type Machine = MachineOf<Echo>;
     type Check = ();
     const DECLARATION: &'static Declaration =
         &Declaration { name: "judged", checks: Invariant::TABLE, ..*Echo::DECLARATION };
 
-    fn config(setup: &Setup) -> echo::Config {
+    fn config(setup: &Setup) -> ConfigOf<Echo> {
         Echo::config(setup)
     }
 
-    fn request(call: &OperationCall, fresh: u64) -> Option<echo::Shout> {
+    fn request(call: &OperationCall, fresh: u64) -> Option<CommandOf<Echo>> {
         Echo::request(call, fresh)
     }
 
@@ -41,11 +42,11 @@ impl Protocol for Judged {
         }
     }
 
-    fn final_judgement(view: &WorldView<Judged>, check: u8) -> Result<Judgement, Violation> {
+    fn conclude(view: &WorldView<Judged>, check: u8) -> Result<Judgement, Finding> {
         let mut open = view.operations().iter().filter(|it| it.returned_us.is_none());
         match open.find(|it| it.invoked_us + secs(1) < view.now_us()) {
             Some(late) if check == Invariant::Prompt.index() => {
-                Err(Invariant::Prompt.violated_at(late.id.client, "A request is late.".into()))
+                Err(Invariant::Prompt.finding(late.id.client, "A request is late.".into()))
             }
             _ => Ok(Judged::judgement(view, check)),
         }
@@ -73,7 +74,7 @@ fn verdict(run: &Run, plain: &str) -> Verdict {
 fn a_check_holds_only_for_what_it_has_examined() {
     let idle = verdict(&finished("end 1s\nexpect counted"), "Counted");
     assert_eq!((idle.status(), idle.reason()), (VerdictStatus::NotJudged, "no requests so far"));
-    assert_eq!((idle.outcome, idle.fails), (Outcome::Holds, false));
+    assert_eq!((idle.outcome(), idle.fails), ("Holds", false));
 
     let busy = verdict(&finished("client c1\nat 10ms c1 echo 1\nend 1s"), "Counted");
     assert_eq!((busy.status(), busy.reason()), (VerdictStatus::Holds, "1 request"));
@@ -82,14 +83,14 @@ fn a_check_holds_only_for_what_it_has_examined() {
 #[test]
 fn a_check_that_does_not_say_what_it_examined_is_not_judged() {
     let silent = verdict(&finished("end 1s"), "Silent");
-    assert_eq!((silent.status(), silent.outcome), (VerdictStatus::NotJudged, Outcome::Holds));
+    assert_eq!((silent.status(), silent.outcome()), (VerdictStatus::NotJudged, "Holds"));
 }
 
 #[test]
 fn too_early_is_unknown_and_matters_only_if_the_check_is_expected() {
-    for (line, outcome) in [("", Outcome::Pending), ("expect settled", Outcome::Unknown)] {
+    for (line, outcome) in [("", "Pending"), ("expect settled", "Unknown")] {
         let settled = verdict(&finished(&format!("{NO_REPLY}end 500ms\n{line}")), "Settled");
-        assert_eq!((settled.status(), settled.outcome), (VerdictStatus::Unknown, outcome));
+        assert_eq!((settled.status(), settled.outcome()), (VerdictStatus::Unknown, outcome));
     }
 }
 

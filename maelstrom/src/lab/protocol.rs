@@ -11,8 +11,8 @@ use happens_before::check::{Judgement, Violation};
 use happens_before::declare::Declaration;
 use happens_before::diagram::Chip;
 use happens_before::language::OperationCall;
+use happens_before::language::Scenario;
 use happens_before::process::{Cells, NodeId};
-use happens_before::scenario::Scenario;
 use happens_before::world::{Activity, Cause, Kernel, Protocol, Setup, TraceEvent, WorldView};
 use std::rc::Rc;
 

@@ -4,7 +4,7 @@ use super::fake::{Fake, run, sandbox};
 use super::{scenario, violations};
 use crate::test_seeds::random_seeds;
 use crate::{Command, Live, Nemesis, Options, Workload, history, summary};
-use happens_before::run::Outcome;
+use happens_before::run::VerdictStatus;
 use serde_json::{Value, json};
 
 /// What a node prints if a word of its program changes how it handles this message.
@@ -128,7 +128,7 @@ fn the_final_polls_include_the_keys_of_a_scenario() {
 fn kafka_is_unknown_without_final_polls() {
     sandbox();
     let mut run = run(&scenario("kafka", 1, "", "tired"));
-    assert_eq!(run.finish()[1].outcome, Outcome::Unknown);
+    assert!(run.finish()[1].is_undecided());
     assert!(crate::report(run.world()).is_some(), "the clients have finished");
     assert!(summary(run.world()).expect("figures").operations.unknown < 60);
 }
@@ -138,8 +138,8 @@ fn transactions_that_read_nothing_are_unknown() {
     sandbox();
     let text =
         |program| scenario("txn-rw-register", 1, "set consistency read-uncommitted", program);
-    assert_eq!(run(&text("parrot")).finish()[1].outcome, Outcome::Unknown);
-    assert_eq!(run(&text("-")).finish()[1].outcome, Outcome::Holds);
+    assert!(run(&text("parrot")).finish()[1].is_undecided());
+    assert_eq!(run(&text("-")).finish()[1].status(), VerdictStatus::Holds);
 }
 
 #[test]

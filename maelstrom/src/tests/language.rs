@@ -2,18 +2,18 @@
 
 use super::fake::run;
 use crate::test_seeds::random_seeds;
-use crate::{CHALLENGES, Distribution, Nemesis, Options, Topology, VOCABULARIES};
+use crate::{CHALLENGES, DECLARATIONS, Distribution, Nemesis, Options, Topology};
 use happens_before::language::{parse, set_program};
-use happens_before::run::Outcome;
+use happens_before::run::VerdictStatus;
 
 #[test]
 fn a_program_survives_printing_with_any_characters() {
     let source = "  // # \"open\n\n```\n| at 1s crash n0\t \nprotocol raft\nconst é = `“x”`;";
     let text = set_program("protocol maelstrom\n| old\nat 1s cut n0->lin-kv\n| older\n", source);
-    let scenario = parse(&text, VOCABULARIES).expect("parses");
+    let scenario = parse(&text, DECLARATIONS).expect("parses");
     assert_eq!(scenario.to_string(), text);
     assert!(scenario.program().eq((2..).zip(source.lines())));
-    assert_eq!(parse(&text.replace('\n', "\r\n"), VOCABULARIES), Ok(scenario));
+    assert_eq!(parse(&text.replace('\n', "\r\n"), DECLARATIONS), Ok(scenario));
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn lines_that_do_not_fit_are_refused() {
         ("echo\nnodes 1\n| 1 + 1", "Echo does not run a program."),
         ("echo\nnodes 1\nat 1s crash n0", "there is no n0."),
     ] {
-        let wrong = parse(&format!("protocol {text}"), VOCABULARIES).expect_err(text);
+        let wrong = parse(&format!("protocol {text}"), DECLARATIONS).expect_err(text);
         assert_eq!(wrong[0].message, message);
     }
 }
@@ -36,7 +36,7 @@ fn lines_that_do_not_fit_are_refused() {
 fn without_a_sandbox_nothing_is_decided() {
     let verdicts = run("protocol maelstrom\n| anything").finish();
     assert_eq!(verdicts.len(), 3);
-    assert!(verdicts.iter().all(|it| it.outcome == Outcome::Unknown), "{verdicts:?}");
+    assert!(verdicts.iter().all(|it| it.is_undecided()), "{verdicts:?}");
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn options_and_challenges_give_valid_scenarios() {
     let faulty = (1..=7).map(|nodes| Options { nodes, nemeses, distribution, ..Options::DEFAULT });
     for options in CHALLENGES.iter().flat_map(|it| it.tests).copied().chain(faulty) {
         let text = options.scenario();
-        assert!(parse(&text, VOCABULARIES).is_ok(), "{text}");
+        assert!(parse(&text, DECLARATIONS).is_ok(), "{text}");
     }
 }
 

@@ -6,7 +6,7 @@ mod language;
 mod live;
 mod runs;
 
-use happens_before::run::{Outcome, Run};
+use happens_before::run::{Run, VerdictStatus};
 
 /// A scenario with two seconds of requests.
 fn scenario(workload: &str, nodes: u16, lines: &str, program: &str) -> String {
@@ -20,7 +20,9 @@ fn scenario(workload: &str, nodes: u16, lines: &str, program: &str) -> String {
 fn violations(run: &mut Run) -> Vec<String> {
     let verdicts = run.finish();
     let statements: Vec<String> = run.violations().iter().map(|it| it.statement.clone()).collect();
-    let is_decided = verdicts.iter().all(|verdict| verdict.outcome == Outcome::Holds);
+    let is_decided = verdicts
+        .iter()
+        .all(|verdict| matches!(verdict.status(), VerdictStatus::Holds | VerdictStatus::NotJudged));
     assert!(is_decided || !statements.is_empty(), "{verdicts:#?} in\n{}", run.text());
     statements
 }

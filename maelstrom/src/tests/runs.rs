@@ -6,7 +6,7 @@ use crate::{PROTOCOLS, summary};
 use happens_before::diagram::Panel;
 use happens_before::explore::Shrink;
 use happens_before::export::{Still, still};
-use happens_before::run::{Outcome, Stop, words_of};
+use happens_before::run::{Stop, VerdictStatus, words_of};
 use happens_before::world::TraceEventKind;
 use happens_before::world::jobs::Explanations;
 
@@ -70,15 +70,15 @@ fn a_mistake_gets_a_diagnosis() {
 #[test]
 fn verdicts_that_are_not_reached_are_unknown() {
     sandbox();
-    let outcome = |text: &str| run(text).finish()[1].outcome;
+    let is_undecided = |text: &str| run(text).finish()[1].is_undecided();
     let text = scenario("broadcast", 3, "", "-");
-    assert_eq!(outcome(&text.replace("end 20s", "end 2500ms")), Outcome::Unknown);
+    assert!(is_undecided(&text.replace("end 20s", "end 2500ms")));
     let asking = "goal \"pass\" results are valid\nexpect results are valid at 1s";
     let mut early = run(&scenario("broadcast", 3, asking, "-"));
-    assert_eq!(early.finish()[3].outcome, Outcome::Unknown);
+    assert!(early.finish()[3].is_undecided());
     assert!(early.goals()[0].reached >= Some(3_000_000));
     let unhealed = format!("{SPLIT}\nat 2100ms partition n0 | n1 n2");
-    assert_eq!(outcome(&scenario("broadcast", 3, &unhealed, "-")), Outcome::Unknown);
+    assert!(is_undecided(&scenario("broadcast", 3, &unhealed, "-")));
 }
 
 #[test]

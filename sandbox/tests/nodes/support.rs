@@ -1,6 +1,6 @@
 //! Runs a program step by step, or in a whole scenario.
 
-use happens_before::run::{Outcome, Run};
+use happens_before::run::{Run, VerdictStatus};
 use happens_before_maelstrom::{PROTOCOLS, Sandbox, set_sandbox};
 use happens_before_sandbox::wasi::Module;
 use serde_json::{Value, json};
@@ -99,7 +99,9 @@ pub fn start(module: &Module, arguments: &str, scenario: &str) -> Run {
 pub fn violation(run: &mut Run) -> Option<String> {
     let verdicts = run.finish();
     let statement = run.violations().first().map(|it| it.statement.clone());
-    let holds = verdicts.iter().all(|verdict| verdict.outcome == Outcome::Holds);
+    let holds = verdicts
+        .iter()
+        .all(|verdict| matches!(verdict.status(), VerdictStatus::Holds | VerdictStatus::NotJudged));
     assert!(holds || statement.is_some(), "{verdicts:#?}");
     statement
 }

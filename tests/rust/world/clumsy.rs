@@ -2,13 +2,13 @@
 //! nodes that do not exist, and servers that answer the workload themselves.
 
 use happens_before::declare::{Declaration, MessageKind, Symbol};
+use happens_before::language::OperationCall;
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
     BootError, Context, NodeId, Process, RequestId, Role, Stored, Wire, WriteId,
 };
 use happens_before::protocols::Registered;
 use happens_before::run::Run;
-use happens_before::scenario::ast::OperationCall;
 use happens_before::world::{Protocol, Setup, TraceEventKind};
 use std::rc::Rc;
 use std::string::String;

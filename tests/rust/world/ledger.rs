@@ -3,15 +3,15 @@
 
 use crate::test_seeds::random_seeds;
 use happens_before::declare::{
-    AdminCommand, CommandArgument, Declaration, MessageKind, Parameter, Symbol, Unit,
+    AdminCommand, CommandArgument, Declaration, MessageKind, Symbol, Unit, parameter,
 };
+use happens_before::language::OperationCall;
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
     BootError, Context, Inspection, NodeId, Process, RequestId, Stored, Wire, WriteId,
 };
 use happens_before::protocols::Registered;
 use happens_before::run::Run;
-use happens_before::scenario::ast::OperationCall;
 use happens_before::world::{Protocol, Setup, TraceEventKind};
 use std::rc::Rc;
 use std::string::ToString;
@@ -103,13 +103,7 @@ impl Protocol for Ledgers {
             },
             AdminCommand { name: "fold", arguments: &[], label: "Fold", about: "" },
         ],
-        parameters: &[Parameter {
-            name: "amounts",
-            unit: Unit::Choice(&["plain", "double"]),
-            default: (0, 0),
-            range: (0, 1),
-            about: "",
-        }],
+        parameters: &[parameter("amounts", Unit::Choice(&["plain", "double"]), (0, 0), (0, 1), "")],
         ..Declaration::minimal(
             "ledger",
             &[MessageKind { name: "none", sign: Symbol::Pulse, label: "" }],

@@ -3,7 +3,7 @@
 use super::play;
 use crate::test_seeds::random_seeds;
 use happens_before::process::NodeId;
-use happens_before::run::{LineState, Outcome, Run};
+use happens_before::run::{LineState, Run, VerdictStatus};
 use happens_before::view::Status;
 use happens_before::world::{Loss, TraceEventKind};
 use std::format;
@@ -164,7 +164,7 @@ fn a_lack_of_progress_is_reported_with_its_reason() {
     let mut run = Run::new(text).expect("parses");
     let verdicts = run.finish();
     let verdict = verdicts.iter().find(|v| v.plain.starts_with("expect progress")).expect("there");
-    assert_eq!(verdict.outcome, Outcome::Violated);
+    assert_eq!(verdict.status(), VerdictStatus::Violated);
     assert!(
         verdict.detail.ends_with("too few servers are up and connected (unavailable: n2, n3)"),
         "{}",

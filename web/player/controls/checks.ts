@@ -9,7 +9,6 @@ import {
   isBroken,
   isTest,
   STATUS_ICONS,
-  statusOf,
   statusText,
   summaryOf,
 } from "../session/check-status.js";
@@ -94,7 +93,7 @@ function testsTemplate(
 ): TemplateResult | typeof nothing {
   const tests = checks.filter(isTest);
   if (tests.length === 0) return nothing;
-  const met = tests.filter((check) => statusOf(check) === "holds").length;
+  const met = tests.filter((check) => check.status === "holds").length;
   return html`<details class="tests" ?open=${tests.some(({ state }) => state === "violated")}>
     <summary>${texts.expectationsMet(met, tests.length)}</summary>
     <ul>
@@ -113,7 +112,7 @@ export function checkMark(check: CheckView): TemplateResult {
   const state = statusText(check);
   // Leave out the state if the note beside the name already says the same.
   const unseen = noteOf(check) === state ? nothing : html`<span class="unseen">, ${state}</span>`;
-  return html`${STATUS_ICONS[statusOf(check)]} <span class="check">${check.plain}${unseen}</span>`;
+  return html`${STATUS_ICONS[check.status]} <span class="check">${check.plain}${unseen}</span>`;
 }
 
 function checkTemplate(deps: ChecksDeps, check: CheckView): TemplateResult {
@@ -155,7 +154,7 @@ export function showsHistory(deps: ChecksDeps, check: { formal: string; state?: 
 }
 
 function noteOf(check: CheckView): string {
-  const status = statusOf(check);
+  const status = check.status;
   if (status !== "holds" && status !== "violated")
     return (isTest(check) && check.detail) || statusText(check);
   if (!isTest(check) && !isLinearizability(check)) return check.formal;

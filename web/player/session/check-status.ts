@@ -5,9 +5,6 @@ import type { TemplateResult } from "lit";
 import type { CheckStatus, ShownCheck } from "../../engine/interface.js";
 import * as icons from "../../shared/icons.js";
 
-export const statusOf = ({ status, state }: ShownCheck): CheckStatus =>
-  status ?? (state === "pending" ? "not due" : state);
-
 /** An `expect`, `always` or `never` line is a test of the scenario, not a check of the protocol. */
 export const isTest = (check: ShownCheck): boolean => check.formal === "";
 
@@ -31,11 +28,11 @@ export function statusText(check: ShownCheck): string {
     unknown,
     "not judged": texts.notJudged,
     "not due": texts.notDueYet,
-  }[statusOf(check)];
+  }[check.status];
 }
 
 const count = (among: readonly ShownCheck[], status: CheckStatus): number =>
-  among.filter((check) => statusOf(check) === status).length;
+  among.filter((check) => check.status === status).length;
 
 /** The verdict on a run in a few words. */
 interface Summary {
@@ -48,7 +45,7 @@ export function summaryOf(all: readonly ShownCheck[]): Summary {
   const checks = all.filter((check) => !isTest(check));
   const [broken, unmet] = [count(checks, "violated"), count(all, "violated")];
   if (broken > 0) return { text: texts.violatedCount(broken), status: "violated" };
-  const isFinal = all.some((check) => statusOf(check) === "violated" && !check.is_so_far);
+  const isFinal = all.some((check) => check.status === "violated" && !check.is_so_far);
   const unmetText = isFinal ? texts.unmetCount : texts.unmetSoFarCount;
   if (unmet > 0) return { text: unmetText(unmet), status: "unknown" };
   const unknown = count(all, "unknown");

@@ -362,14 +362,9 @@ export class Controller {
         if (line > 0) this.#view.tell("event", { time, text });
       }
       for (const check of now.checks) {
-        const { plain, former_name, state } = check;
+        const { plain, state } = check;
         if (before.checks.every((old) => old.plain !== plain || news(old) !== news(check)))
-          this.#view.tell("verdict", {
-            time: this.time,
-            check: plain,
-            state,
-            ...(former_name === undefined ? {} : { former_name }),
-          });
+          this.#view.tell("verdict", { time: this.time, check: plain, state });
       }
     }
     this.#announceHeadline();

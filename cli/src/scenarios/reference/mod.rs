@@ -14,8 +14,7 @@ use crate::shared::output::{out, out_line, print_json, warn_ignored};
 use crate::shared::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::language::resolve_protocol;
-use happens_before::run::former_check_name;
-use happens_before_maelstrom::{DECLARATIONS, VOCABULARIES};
+use happens_before_maelstrom::DECLARATIONS;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -44,24 +43,6 @@ pub struct Arguments {
     json: bool,
 }
 
-/// A protocol as JSON.
-#[derive(Serialize)]
-struct Json {
-    #[serde(flatten)]
-    declaration: &'static Declaration,
-    /// The former name of each renamed check, by its current name.
-    former_names: BTreeMap<&'static str, &'static str>,
-}
-
-impl Json {
-    fn of(declaration: &'static Declaration) -> Json {
-        let names = declaration.checks.iter().map(|check| check.plain);
-        let former_names =
-            names.filter_map(|name| Some((name, former_check_name(name)?))).collect();
-        Json { declaration, former_names }
-    }
-}
-
 /// Prints the reference, or writes it to the requested files.
 pub fn run(arguments: &Arguments) -> Status {
     // Clap does not enforce `requires` when the required argument conflicts with a given one.
@@ -87,13 +68,13 @@ pub fn run(arguments: &Arguments) -> Status {
         }
         return Status::Done;
     };
-    let Some(declaration) = resolve_protocol(name, VOCABULARIES).map(|(it, _)| it.declaration)
+    let Some(declaration) = resolve_protocol(name, DECLARATIONS).map(|(it, _)| it.declaration)
     else {
         input::complain_of_protocol(name);
         return Status::Unreadable;
     };
     if arguments.json {
-        print_json(&Json::of(declaration));
+        print_json(declaration);
     } else {
         out!("{}", protocol::page(declaration, false));
     }

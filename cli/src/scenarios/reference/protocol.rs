@@ -15,7 +15,7 @@ use happens_before::faults::FAULTS;
 use happens_before::language::resolve_protocol;
 use happens_before::language::{Range, Scenario};
 use happens_before::language::{check_words, parse};
-use happens_before::protocols::VOCABULARIES;
+use happens_before::protocols::DECLARATIONS;
 use happens_before::run::{Run, cite};
 
 /// A built-in scenario, parsed.
@@ -33,7 +33,7 @@ impl Shown {
 /// Everything about a protocol, in Markdown. With `fenced`, runs are blocks that a site plays.
 pub fn page(declaration: &Declaration, fenced: bool) -> String {
     let read = |entry: &'static Entry| {
-        let scenario = parse(entry.text, VOCABULARIES).ok()?;
+        let scenario = parse(entry.text, DECLARATIONS).ok()?;
         (scenario.protocol() == declaration.name).then_some(Shown { entry, scenario })
     };
     let runs: Vec<Shown> = CATALOGUE.iter().filter_map(read).collect();
@@ -83,7 +83,7 @@ fn head(declaration: &Declaration) -> String {
         format!("\n\nBased on {}.", plain(source).trim_end_matches('.'))
     };
     let most = if least == most { String::new() } else { format!(" to {most}") };
-    let names = resolve_protocol(name, VOCABULARIES).map_or(Names::NONE, |(it, _)| it.names);
+    let names = resolve_protocol(name, DECLARATIONS).map_or(Names::NONE, |(it, _)| it.names);
     let other = |name: &str| match names.mode(name) {
         Some(Mode { parameter, value, .. }) => format!("`{name}` (with `set {parameter} {value}`)"),
         None => code(name),

@@ -33,10 +33,8 @@ pub struct Report {
     pub digest: String,
     /// It is filled in only for JSON.
     pub story: Vec<Moment>,
-    #[serde(serialize_with = "crate::shared::renamed::with_former_names")]
     pub verdicts: Vec<Verdict>,
     /// Checks that the scenario's settings switch off.
-    #[serde(serialize_with = "crate::shared::renamed::with_former_names")]
     pub switched_off: Vec<Verdict>,
     /// The checks in `verdicts` that a design does not promise.
     #[serde(skip_serializing_if = "Vec::is_empty")]

@@ -8,7 +8,7 @@ use crate::shared::file::{Limit, TextFile};
 use happens_before::explore::vary::{RunNumber, Scope};
 use happens_before::language::{ModuleLine, parse, set_program};
 use happens_before_maelstrom::lab::Stage;
-use happens_before_maelstrom::{Challenge, Options, VOCABULARIES};
+use happens_before_maelstrom::{Challenge, DECLARATIONS, Options};
 use std::fs::File;
 use std::io::Read;
 use std::ops::RangeInclusive;
@@ -154,7 +154,7 @@ impl<'a> Plan<'a> {
         let (options, subject, (lines, scope)) = match stage {
             Some(stage) => {
                 let run = stage.run(number);
-                let nodes = parse(&run.0, VOCABULARIES).map_or(0, |it| it.nodes());
+                let nodes = parse(&run.0, DECLARATIONS).map_or(0, |it| it.nodes());
                 (Options { nodes, ..stage.options(seed) }, stage.name, run)
             }
             None => {

@@ -12,7 +12,7 @@ use happens_before::check::Violation;
 use happens_before::language::{Span, parse, span_us};
 use happens_before::run::Conclusion;
 use happens_before_maelstrom::lab::Coverage;
-use happens_before_maelstrom::{Live, VOCABULARIES, lacks_final_reads};
+use happens_before_maelstrom::{DECLARATIONS, Live, lacks_final_reads};
 use happens_before_test::parallel;
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -253,5 +253,5 @@ fn is_code(line: &str) -> bool {
 }
 
 fn end_of(scenario: &str) -> u64 {
-    parse(scenario, VOCABULARIES).map_or(0, |it| it.length_us())
+    parse(scenario, DECLARATIONS).map_or(0, |it| it.length_us())
 }

@@ -1,5 +1,8 @@
 //! Checkers for recorded histories. They need no simulator, so they judge real systems and
 //! simulated runs alike.
+//!
+//! This crate is internal to Happens-Before, and any release may change it. Programs use
+//! `happens-before`, `happens-before-test` or `happens-before-tokio`.
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;

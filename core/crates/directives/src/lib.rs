@@ -1,6 +1,9 @@
 //! Reads the directives in a scenario's comments, such as `# hint: Crash the leader.` They are
 //! comments so that every release can run a file that has them.
 //!
+//! This crate is internal to Happens-Before, and any release may change it. Programs use
+//! `happens-before`, `happens-before-test` or `happens-before-tokio`.
+//!
 //! This is a crate of its own because a build script reads the catalogue with it. The page must read
 //! scenarios before an engine has loaded, so `web/shared/scenario-source.js` follows the same rules.
 //! Both are tested against `tests/language/lines.json`.

@@ -1,5 +1,8 @@
 //! Plain data types that need no simulator: logical clocks, quorums, fencing tokens, failure
 //! detectors, CRDTs, Merkle trees, state machines, keyed randomness and shared storage.
+//!
+//! This crate is internal to Happens-Before, and any release may change it. Programs use
+//! `happens-before`, `happens-before-test` or `happens-before-tokio`.
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;

@@ -68,12 +68,6 @@ fn sorting_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) 
     sources
 }
 
-/// A stable sort by a key that is a pair of numbers.
-#[deprecated(note = "use the slice's own `sort_by_key`")]
-pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u64)) {
-    items.sort_by_key(key);
-}
-
 /// The first index in `0..len` for which `before` is false, or `len` if there is none. All indexes
 /// for which it is true must come first. This is a galloping search from the end, because most
 /// lookups in a growing list are for recent items.

@@ -28,19 +28,15 @@ fn main() -> ExitCode {
     }
 }
 
-/// Whether the part that a feature names is built. Without `select`, every part is.
-fn is_built(feature: &str) -> bool {
-    let is_on = |name: &str| {
-        env::var_os(format!("CARGO_FEATURE_{}", name.to_uppercase().replace('-', "_"))).is_some()
-    };
-    !is_on("select") || is_on(feature)
+fn is_on(feature: &str) -> bool {
+    env::var_os(format!("CARGO_FEATURE_{}", feature.to_uppercase().replace('-', "_"))).is_some()
 }
 
 fn generate() -> Result<(), Box<dyn Error>> {
     // Without such a line, Cargo would run this script again after a change to any file.
     println!("cargo::rerun-if-changed=src/registry.rs");
     let all = registry!(lines);
-    let chosen = all.iter().filter(|(folder, _)| is_built("all-protocols") || is_built(folder));
+    let chosen = all.iter().filter(|(folder, _)| is_on("all-protocols") || is_on(folder));
     let (folders, lines): (Vec<&str>, Vec<&str>) = chosen.copied().unzip();
 
     let names: Vec<String> = all.iter().map(|(folder, _)| format!("{folder:?}")).collect();
@@ -55,7 +51,7 @@ fn generate() -> Result<(), Box<dyn Error>> {
 
     let out = PathBuf::from(env::var("OUT_DIR")?);
     fs::write(out.join("with_protocols.rs"), with_protocols(&lines))?;
-    write_catalogue(&out, if is_built("catalogue") { &folders } else { &[] })
+    write_catalogue(&out, if is_on("catalogue") { &folders } else { &[] })
 }
 
 /// The source of the macro `with_protocols!`. It has no `cfg`, because other crates call it and

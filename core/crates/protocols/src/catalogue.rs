@@ -1,5 +1,5 @@
-//! The scenarios in the protocols' folders, which the build script collects. With the feature
-//! `select`, there are none unless the feature `catalogue` is on too.
+//! The scenarios in the protocols' folders, which the build script collects. There are none
+//! without the feature `catalogue`.
 
 /// One scenario of the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -13,7 +13,7 @@ use happens_before::draw::Purpose;
 use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text_of};
 use happens_before::faults::FAULTS;
 use happens_before::language::{parse, remove_bug};
-use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, profile};
+use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, find};
 use happens_before::rng::Rng;
 use pictures::{diagrams_depend_only_on_the_instant, figures_are_complete_at_every_caption};
 use played::{Outcomes, Played};
@@ -90,12 +90,8 @@ fn names_resolve(folder: &Folder) {
         let (default, range) = (parameter.default, parameter.range);
         assert!(range.0 <= default.0 && default.1 <= range.1, "the default of {}", parameter.name);
     }
-    let params = profile(declaration.name).expect("registered").params;
-    let configured = params.iter().map(|param| param.declared.name);
-    assert!(configured.eq(declaration.parameters.iter().map(|it| it.name)), "use `Config::TABLE`");
-    for param in params {
-        let name = param.declared.name;
-        assert_eq!(param.is_live, declaration.is_live(name), "{name}: use `live_commands!`");
+    for Parameter { name, is_live, .. } in declaration.parameters {
+        assert_eq!(*is_live, declaration.is_live(name), "{name}: use `live_commands!`");
     }
     given(declaration.counted);
     for promise in declaration.promises {
@@ -118,7 +114,7 @@ fn names_resolve(folder: &Folder) {
     for event in declaration.events.iter().filter(|event| !event.only_with.is_empty()) {
         among(&bugs, event.only_with);
     }
-    if let Some(hints) = profile(declaration.name).expect("registered").random_runs {
+    if let Some(hints) = find(declaration.name).expect("registered").random_runs {
         hints.messages.iter().chain(hints.replies).for_each(|name| among(&messages, name));
         let named = hints.events.iter().chain(hints.rare).chain(hints.frequent);
         named.for_each(|name| among(&events, name));

@@ -1,7 +1,10 @@
 //! The built-in protocols, and the [`kit`] that they are written with.
 //!
+//! This crate is internal to Happens-Before, and any release may change it. Programs use
+//! `happens-before`, `happens-before-test` or `happens-before-tokio`.
+//!
 //! Each protocol is one folder with its code, scenarios, tests and documentation, one line in
-//! `registry.rs` and a feature. All are built unless the feature `select` is on.
+//! `registry.rs` and a feature.
 #![no_std]
 #![forbid(unsafe_code)]
 // Shared code is unused when the protocols that need it are left out.
@@ -13,7 +16,7 @@ extern crate std;
 include!(concat!(env!("OUT_DIR"), "/with_protocols.rs"));
 
 pub mod catalogue;
-pub mod common;
+mod common;
 #[cfg(test)]
 mod conformance;
 pub mod kit;
@@ -29,10 +32,8 @@ mod testing;
 use happens_before_primitives::{
     chunks, detect, draw, fencing, machine, order, quorum, renaming, rng, segments,
 };
-use happens_before_sim::world::{Protocol, Registered};
-use happens_before_sim::{check, declare, language, process, scenario, stamps, view, world};
-
-pub use kit::Profile;
+use happens_before_sim::world::Registered;
+use happens_before_sim::{check, declare, language, process, stamps, view, world};
 
 /// A protocol's folder.
 #[derive(Clone, Copy)]
@@ -65,30 +66,41 @@ macro_rules! stored {
     };
 }
 
+/// What a protocol exports besides its type.
+macro_rules! also_export {
+    (raft) => {
+        // Users run Raft under a state machine of their own, in the simulator or on a `Host`.
+        pub use crate::raft::{Config, Invariants, Message, Node, Record, Timer};
+    };
+    ($other:ident) => {};
+}
+
 macro_rules! register {
     ($($folder:ident::$protocol:ident $($explored:ident)?,)*) => {
-        $(pub mod $folder;)*
+        $(mod $folder;)*
+
+        /// What other crates see of each protocol's folder.
+        pub mod exported {
+            $(
+                #[doc = concat!("The protocol [`", stringify!($protocol), "`](", stringify!($folder), "::", stringify!($protocol), ").")]
+                pub mod $folder {
+                    pub use crate::$folder::$protocol;
+                    also_export!($folder);
+                }
+            )*
+        }
 
         /// The built-in protocols: all of them, or those that the features select.
         pub const PROTOCOLS: &[Registered] =
             stored!(Registered, &[$(Registered::of::<$folder::$protocol>()),*]);
 
-        /// Their declarations, in the same order.
+        /// Their declarations, in the same order, for a parser that need not run them.
         pub const DECLARATIONS: &[&declare::Declaration] =
-            stored!(&declare::Declaration, &[$($folder::$protocol::DECLARATION),*]);
-
-        /// Their vocabularies, for a parser that need not run them.
-        pub const VOCABULARIES: &[declare::Vocabulary] = stored!(
-            declare::Vocabulary,
-            &[$(kit::profile::vocabulary::<$folder::$protocol>()),*]
-        );
-
-        /// Their profiles.
-        pub const PROFILES: &[Profile] = stored!(Profile, &[$(Profile::of::<$folder::$protocol>()),*]);
+            stored!(&declare::Declaration, &[$(Registered::declaration_of::<$folder::$protocol>()),*]);
 
         /// Their folders.
         pub const FOLDERS: &[Folder] = &[$(Folder {
-            declaration: $folder::$protocol::DECLARATION,
+            declaration: Registered::declaration_of::<$folder::$protocol>(),
             name: stringify!($folder),
             readme: include_str!(concat!(stringify!($folder), "/README.md")),
         }),*];
@@ -99,13 +111,7 @@ with_protocols!(register);
 /// Whether the features have left any built-in protocol out of [`PROTOCOLS`].
 pub const IS_SELECTION: bool = cfg!(not(all_protocols));
 
-/// The protocol of this name, which may be an alias such as `2pc`.
+/// The built-in protocol with this canonical name.
 pub fn find(name: &str) -> Option<&'static Registered> {
-    let is_named = |it: &&Profile| it.vocabulary.names.aliases.contains(&name);
-    profile(name).or_else(|| PROFILES.iter().find(is_named)).map(|it| &it.registered)
-}
-
-/// The profile of the protocol of this name.
-pub fn profile(name: &str) -> Option<&'static Profile> {
-    PROFILES.iter().find(|profile| profile.declaration.name == name)
+    PROTOCOLS.iter().find(|it| it.declaration.name == name)
 }

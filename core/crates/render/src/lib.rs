@@ -2,8 +2,11 @@
 //! computes the numbers from which the page animates messages and timers. The live page, its static
 //! poster and exported files all use this crate, so they look the same.
 //!
-//! [`Stage`] draws a protocol's diagram. The free functions draw the default picture, a ring of
-//! nodes beside a table of their logs. The API calls that table the `rack`.
+//! This crate is internal to Happens-Before, and any release may change it. Programs use
+//! `happens-before`, `happens-before-test` or `happens-before-tokio`.
+//!
+//! [`Stage`] draws a protocol's diagram, or without one a ring of nodes beside a table of their
+//! logs. The API calls that table the `rack`.
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;
@@ -46,7 +49,6 @@ pub use outlook::Outlook;
 pub use places::Places;
 pub use sheet::{Theme, Words};
 pub use style::style;
-pub use svg::{document, poster};
 pub use symbols::{DOWN, HELD, LOST, Layer, PAUSED, Paint, SignDrawing, signs};
 pub use whole::{Stage, StageLayout};
 
@@ -136,28 +138,6 @@ pub struct Picture {
     pub links: Vec<LinkPlace>,
     /// Everything that is not animated, from back to front.
     pub groups: Vec<Group>,
-}
-
-/// Lays out and draws the ring and log table.
-pub fn picture(view: &StageView, declaration: &Declaration, shape: Shape) -> Picture {
-    Stage::new(view, declaration, None, shape).picture()
-}
-
-/// The groups of the ring and log table, from back to front.
-pub fn groups(view: &StageView, declaration: &Declaration, shape: Shape) -> Vec<Group> {
-    Stage::new(view, declaration, None, shape).groups()
-}
-
-/// The groups that may have changed since `before`, another instant of the same run. This saves
-/// work in a large cluster, where few nodes change between two frames.
-pub fn changes(
-    before: &StageView,
-    view: &StageView,
-    declaration: &Declaration,
-    shape: Shape,
-) -> Vec<Group> {
-    let stage = |view| Stage::new(view, declaration, None, shape);
-    stage(view).changes(&stage(before))
 }
 
 /// Whether node `i` is unchanged since `before`. A client never is, because it shows a waiting

@@ -12,22 +12,6 @@ use alloc::string::String;
 /// Free space below the drawing, px.
 const BELOW: f64 = 12.0;
 
-/// [`Stage::poster`] of the ring and log table.
-pub fn poster(view: &StageView, declaration: &Declaration, shape: Shape) -> String {
-    Stage::new(view, declaration, None, shape).poster()
-}
-
-/// [`Stage::document`] of the ring and log table.
-pub fn document(
-    view: &StageView,
-    declaration: &Declaration,
-    shape: Shape,
-    words: &Words,
-    theme: Theme,
-) -> String {
-    Stage::new(view, declaration, None, shape).document(words, theme)
-}
-
 impl Stage<'_> {
     /// Both drawings as inline `<svg>` elements, with the same groups as the live page. The
     /// animated parts are in the groups "timers" and "messages", so a script can take over

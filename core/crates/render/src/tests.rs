@@ -126,7 +126,7 @@ fn a_dragged_node_moves_with_its_messages_and_stays_inside() {
         assert_eq!(layout.spots[3].at, before.spots[3].at);
         let way = route::message(&layout, 2, 1);
         assert_eq!(frame(&view, shape)[FRAME_HEADER + 4..][..2], [way[0].0, way[0].1]);
-        let picture = picture(&view, &declaration(), shape);
+        let picture = Stage::new(&view, &declaration(), None, shape).picture();
         assert_eq!((picture.nodes[2].x, picture.nodes[2].y), n3.at);
     }
 }
@@ -199,7 +199,7 @@ fn on_a_phone_labels_are_wrapped_or_shortened_to_fit() {
     view.nodes[1].role = "proposing, cannot commit".into();
     view.nodes[1].epoch_label = "ballot 4".into();
     view.nodes[3].state = "edit file two".into();
-    let drawn = groups(&view, &declaration(), Shape::Phone);
+    let drawn = Stage::new(&view, &declaration(), None, Shape::Phone).groups();
     let svg = |key: &str| drawn.iter().find(|group| group.key == key).unwrap().svg.clone();
     let n2 = svg("node:n2");
     assert!(n2.contains(">proposing<") && n2.contains(">cannot commit<"), "two lines: {n2}");
@@ -208,7 +208,7 @@ fn on_a_phone_labels_are_wrapped_or_shortened_to_fit() {
     // With four servers, one of them is level with the middle client.
     let mut view = stage(4, 3);
     view.nodes[5].state = "edit file two".into();
-    let drawn = groups(&view, &declaration(), Shape::Phone);
+    let drawn = Stage::new(&view, &declaration(), None, Shape::Phone).groups();
     let c2 = drawn.iter().find(|group| group.key == "node:c2").unwrap();
     assert!(c2.svg.contains("…<"), "{}", c2.svg);
 }
@@ -242,7 +242,7 @@ fn every_group_is_there_once_and_names_are_escaped() {
     view.accused = Some(Accused { nodes: vec![0], cells: vec![(1, 1)], arrows: vec![(0, 1)] });
     view.messages = vec![message(3, 0)];
     let declaration = declaration();
-    let svg = poster(&view, &declaration, Shape::Wide);
+    let svg = Stage::new(&view, &declaration, None, Shape::Wide).poster();
     for key in ["links", "walls", "accused", "node:n2", "node:c1", "head", "row:n2", "key"] {
         assert_eq!(svg.matches(&format!("data-key=\"{key}\"")).count(), 1, "{key}");
     }
@@ -250,7 +250,7 @@ fn every_group_is_there_once_and_names_are_escaped() {
     assert!(!svg.contains("<n&") && !svg.contains("\"<\""));
     assert!(!svg.contains('#'), "colours come from classes only");
     let words = Words { caption: "A & B".into(), ..Words::default() };
-    let file = document(&view, &declaration, Shape::Wide, &words, Theme::Auto);
+    let file = Stage::new(&view, &declaration, None, Shape::Wide).document(&words, Theme::Auto);
     assert!(file.contains("A &amp; B") && file.contains("prefers-color-scheme"));
 }
 
@@ -291,7 +291,7 @@ fn declaration() -> Declaration {
 
 #[test]
 fn the_legend_lists_each_symbol_once() {
-    let groups = groups(&stage(3, 0), &declaration(), Shape::Wide);
+    let groups = Stage::new(&stage(3, 0), &declaration(), None, Shape::Wide).groups();
     let key = groups.iter().find(|g| g.key == "key").map_or("", |g| g.svg.as_str());
     assert_eq!(key.matches("entry").count(), 1);
     assert!(key.contains(">entry / snapshot<"), "{key}");
@@ -303,7 +303,7 @@ fn faults_are_drawn_described_and_in_the_legend() {
     let node_fault = |fault, words: &str| NodeFault { fault, words: words.to_string() };
     let mut view = stage(5, 1);
     let svg = |view: &StageView, key: &str| {
-        let groups = groups(view, &declaration(), Shape::Wide);
+        let groups = Stage::new(view, &declaration(), None, Shape::Wide).groups();
         groups.into_iter().find(|group| group.key == key).map(|g| (g.svg, g.label)).unwrap()
     };
     let healthy = svg(&view, "node:n2").0;
@@ -336,7 +336,7 @@ fn messages_queue_at_the_end_of_a_clogged_link() {
 }
 
 fn group(view: &StageView, key: &str) -> Group {
-    let groups = groups(view, &declaration(), Shape::Wide);
+    let groups = Stage::new(view, &declaration(), None, Shape::Wide).groups();
     groups.into_iter().find(|group| group.key == key).expect("every key is there")
 }
 
@@ -402,9 +402,10 @@ fn groups_that_are_not_redrawn_are_unchanged() {
                 run.step();
             }
             let now = run.stage();
-            let drawn = changes(&before, &now, run.declaration(), Shape::Wide);
-            let old = groups(&before, run.declaration(), Shape::Wide);
-            for group in groups(&now, run.declaration(), Shape::Wide) {
+            let stage = |view| Stage::new(view, run.declaration(), None, Shape::Wide);
+            let drawn = stage(&now).changes(&stage(&before));
+            let old = Stage::new(&before, run.declaration(), None, Shape::Wide).groups();
+            for group in Stage::new(&now, run.declaration(), None, Shape::Wide).groups() {
                 if !drawn.contains(&group) {
                     assert!(old.contains(&group), "{} at {} µs of\n{text}", group.key, now.time_us);
                     left_out += 1;
@@ -491,7 +492,7 @@ fn interleaved_groups_move_into_regions_headed_by_their_size() {
     let mut view = stage(5, 2);
     view.groups = vec![vec![0, 2, 5], vec![1, 3, 4, 6]];
     for shape in SHAPES {
-        let picture = picture(&view, &declaration(), shape);
+        let picture = Stage::new(&view, &declaration(), None, shape).picture();
         let walls = &picture.groups[1].svg;
         assert!(walls.contains(">2 of 5<") && walls.contains(">3 of 5<"), "{walls}");
         assert_eq!(walls.matches("hb-grip").count(), 2);
@@ -573,7 +574,7 @@ fn both_sides_of_a_wall_are_counted() {
             let (cut, rest) = (0..(servers + clients) as u16).partition(off);
             view.groups = vec![rest, cut];
             for shape in SHAPES {
-                let walls = groups(&view, &declaration(), shape).remove(1).svg;
+                let walls = Stage::new(&view, &declaration(), None, shape).groups().remove(1).svg;
                 if walls.matches("hb-count").count() != 2 {
                     missing.push(format!("{:?} of {servers}+{clients} {shape:?}", view.groups[1]));
                 }
@@ -591,7 +592,7 @@ fn a_straight_wall_halves_any_ring_and_isolates_one_node_of_a_small_ring() {
         let mut view = stage(usize::from(servers), 0);
         view.groups = vec![(0..cut).collect(), (cut..servers).collect()];
         for shape in SHAPES {
-            let walls = groups(&view, &declaration(), shape).remove(1).svg;
+            let walls = Stage::new(&view, &declaration(), None, shape).groups().remove(1).svg;
             if !walls.contains("hb-wall") || walls.contains("hb-region") {
                 moved.push((servers, cut, shape));
             }

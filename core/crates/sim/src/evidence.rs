@@ -362,9 +362,6 @@ impl DerefMut for Finding {
 #[derive(Clone, Debug, Default)]
 pub struct Findings {
     pub(crate) all: Vec<Finding>,
-    /// Whether the call has come through the released form of its method. Each form's default calls
-    /// the other, so that a checker can implement either, and this stops the cycle.
-    pub(crate) is_released: bool,
 }
 
 impl Findings {
@@ -376,28 +373,6 @@ impl Findings {
     /// Removes and returns everything that has been reported.
     pub fn take(&mut self) -> Vec<Finding> {
         core::mem::take(&mut self.all)
-    }
-
-    /// Calls the released form of a method, unless the call has come from there.
-    #[inline]
-    pub(super) fn ask_released(&mut self, call: impl FnOnce(&mut Vec<Violation>)) {
-        if !self.is_released {
-            let mut found = Vec::new();
-            call(&mut found);
-            if !found.is_empty() {
-                self.extend(found);
-            }
-        }
-    }
-
-    /// Calls a method for a caller of its released form.
-    #[inline]
-    pub(super) fn for_released(found: &mut Vec<Violation>, call: impl FnOnce(&mut Findings)) {
-        let mut findings = Findings { all: Vec::new(), is_released: true };
-        call(&mut findings);
-        if !findings.is_empty() {
-            found.extend(findings.all.into_iter().map(|it| it.violation));
-        }
     }
 }
 

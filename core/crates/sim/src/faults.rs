@@ -1,10 +1,6 @@
 //! The catalogue of faults: each one's name in scenarios, what it models in the real world, and
 //! whether a protocol tolerates it. Their effects are implemented in [`world`](crate::world).
 
-#[doc(hidden)]
-pub use crate::released::faults::*;
-pub use crate::scenario::functions::faults::*;
-
 use crate::declare::Declaration;
 use crate::language::{Action, Adversary, ChaosKind, DiskFault, Fate, Kind, LinkSetting, Scenario};
 

@@ -1,9 +1,6 @@
 //! What can be seen of a run at one instant, as plain data. `Run` builds it on demand, and the
 //! renderer, the page and the tools read it. Nothing here affects the run.
 
-#[doc(hidden)]
-pub use crate::released::view::*;
-
 use crate::declare::{Family, Symbol};
 use crate::trace::{TraceEvent, TraceEventKind};
 use alloc::string::String;

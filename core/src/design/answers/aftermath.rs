@@ -12,7 +12,7 @@ use crate::check::Judgement;
 use crate::design::{CHECKS, Design, Metric, PartKind, Period, Setting};
 use crate::language::parse_action;
 use crate::measure::SAMPLE_US;
-use crate::protocols::VOCABULARIES;
+use crate::protocols::DECLARATIONS;
 use crate::run::Run;
 use crate::run::measure::error_kinds::waits_for_work;
 use crate::world::World;
@@ -54,9 +54,8 @@ impl Draining {
         let (design, end_us) = (run.design()?, run.time_us());
         // The world may have gone on under load.
         let (now_us, steps) = (run.world().kernel.now_us.max(end_us), run.world().kernel.steps);
-        let vocabulary = VOCABULARIES.iter().find(|it| it.declaration.runs_designs())?;
         for line in lines_that_stop_load(&design) {
-            let action = parse_action(&line, run.parsed(), *vocabulary).ok()?;
+            let action = parse_action(&line, run.parsed(), run.declaration()).ok()?;
             run.world_mut().add_line(now_us + 1, action);
         }
         let quiet_us = (longest_wait_us(&design) + SECOND_US).next_multiple_of(SAMPLE_US);

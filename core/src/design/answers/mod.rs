@@ -36,11 +36,17 @@ mod trial;
 mod verdicts;
 mod why;
 
+#[doc(hidden)]
 pub use crate::run::Conclusion;
+#[doc(hidden)]
 pub use measurements::{Measured, measure_all};
-pub use report::{Cell, Findings, Remedy, Report, Row, Table};
+#[doc(hidden)]
+pub use report::{Cell, Remedy, Row, Table};
+pub use report::{Findings, Report};
 pub use source::Source;
+#[doc(hidden)]
 pub use stage::Stage;
+#[doc(hidden)]
 pub use trial::{Job, Observation, Trial};
 
 use crate::run::{Claim, ClaimStatus};
@@ -51,6 +57,7 @@ use alloc::vec::Vec;
 const SECOND_US: u64 = 1_000_000;
 
 /// Identifies one of an inquiry's runs.
+#[doc(hidden)]
 pub type RunId = u32;
 
 type Results = BTreeMap<RunId, Observation>;

@@ -6,7 +6,7 @@ use crate::design::{Design, PROTOCOL, Part, PartKind, Setting};
 use crate::language::{
     Action, Diagnostic, Draft, Expectation, Goal, Kind, Reached, Value, freeze_chaos, parse,
 };
-use crate::protocols::{DECLARATIONS, VOCABULARIES};
+use crate::protocols::DECLARATIONS;
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -62,7 +62,7 @@ impl Source {
     /// # Errors
     /// The same as for [`new`](Source::new).
     pub fn covering(text: &str, shown_us: u64) -> Result<Source, Vec<Diagnostic>> {
-        let mut scenario = parse(text, VOCABULARIES)?;
+        let mut scenario = parse(text, DECLARATIONS)?;
         let declaration = DECLARATIONS.iter().copied().find(|it| it.name == PROTOCOL);
         let Some((design, declaration)) = scenario.design().zip(declaration) else {
             return Err(vec![Diagnostic {
@@ -79,7 +79,7 @@ impl Source {
             false => scenario.with_end(end_us).to_string(),
         };
         if let Some(frozen) = freeze_chaos(text, &scenario, declaration) {
-            scenario = parse(&frozen, VOCABULARIES)?;
+            scenario = parse(&frozen, DECLARATIONS)?;
         }
         // A run without one of the lines must be just as long.
         scenario = scenario.with_end(end_us);

@@ -25,7 +25,7 @@ mod requests;
 mod settings;
 mod steps;
 mod tables;
-#[cfg(all(test, any(feature = "system", not(feature = "select"))))]
+#[cfg(all(test, any(feature = "system", feature = "all-protocols")))]
 mod tests;
 mod view;
 mod write;
@@ -33,12 +33,13 @@ mod write;
 pub(super) use machines::{counterparts, keep_machines, retargeted, with_names};
 pub use steps::Join;
 pub use tables::TableChange;
+#[doc(hidden)]
 pub use view::{Outline, PartState, PartView};
 
 use crate::design::{KeySource, PartKind, Verb};
 use crate::language::Scenario;
 use crate::language::{Diagnostic, parse};
-use crate::protocols::VOCABULARIES;
+use crate::protocols::DECLARATIONS;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -46,12 +47,8 @@ use draft::Draft;
 use lines::Lines;
 
 /// Whether this build can run designs. Bindings test it, so that other builds leave this code out.
-pub const IS_BUILT: bool = cfg!(any(
-    feature = "system",
-    feature = "all-protocols",
-    feature = "whole",
-    not(feature = "select")
-));
+#[doc(hidden)]
+pub const IS_BUILT: bool = cfg!(any(feature = "system", feature = "all-protocols"));
 
 /// One change to a design. Parts, request types, kinds, verbs and settings are given by their words
 /// in the scenario. `index` counts the steps that a part runs for a request, from 0.
@@ -251,7 +248,7 @@ fn perform(edit: &DesignEdit, draft: &mut Draft, lines: &mut Lines) -> Refusable
 }
 
 fn parsed(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
-    parse(text, VOCABULARIES)
+    parse(text, DECLARATIONS)
 }
 
 /// The first error's message and hint.

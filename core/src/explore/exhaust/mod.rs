@@ -27,8 +27,6 @@ mod table;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
-pub use crate::released::exhaust::*;
 pub use crate::world::{CommandOf, ConfigOf, Ends, Explored};
 pub use claims::claims_of;
 pub use counterexample::{Move, Sent, Syncing};
@@ -37,7 +35,7 @@ pub use scenario::counterexample_text;
 use crate::declare::Declaration;
 use crate::language::OperationCall;
 use crate::language::{Diagnostic, check_called, parse};
-use crate::protocols::{VOCABULARIES, find};
+use crate::protocols::{DECLARATIONS, find};
 use crate::run::{why_switched_off, world_of};
 use crate::world::{MessageOf, ProcessOf, RecordOf, TimerOf, World};
 use alloc::boxed::Box;
@@ -192,7 +190,7 @@ macro_rules! explorers {
         pub const EXPLORERS: &[Explorer] = &[$($(explorers!($explored $folder::$protocol),)?)*];
     };
     (explored $folder:ident::$protocol:ident) => {
-        Explorer::of::<happens_before_protocols::$folder::$protocol>()
+        Explorer::of::<crate::protocols::$folder::$protocol>()
     };
 }
 happens_before_protocols::with_protocols!(explorers);
@@ -225,7 +223,7 @@ pub fn begin(
     bounds: &Bounds,
     check: Option<&str>,
 ) -> Result<Box<dyn Search>, SearchError> {
-    let scenario = parse(text, VOCABULARIES).map_err(SearchError::Unreadable)?;
+    let scenario = parse(text, DECLARATIONS).map_err(SearchError::Unreadable)?;
     let name = scenario.protocol();
     let (Some(protocol), Some(explorer)) = (find(name), explorer(name)) else {
         let explorers = EXPLORERS.iter();

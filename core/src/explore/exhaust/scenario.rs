@@ -7,7 +7,7 @@ use super::counterexample::Move;
 use crate::declare::{Declaration, Unit};
 use crate::language::parse;
 use crate::language::{Action, Kind, Name, Scenario};
-use crate::protocols::{Registered, VOCABULARIES, find};
+use crate::protocols::{DECLARATIONS, Registered, find};
 use crate::run::world_of;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -28,7 +28,7 @@ pub fn counterexample_text(
     from_us: u64,
     counterexample: &Counterexample,
 ) -> Option<String> {
-    let scenario = parse(text, VOCABULARIES).ok()?;
+    let scenario = parse(text, DECLARATIONS).ok()?;
     let protocol = find(scenario.protocol())?;
     let seeds = if from_us == 0 { 1..=SEEDS_MAX } else { scenario.seed()..=scenario.seed() };
     seeds.into_iter().find_map(|seed| {
@@ -40,7 +40,7 @@ pub fn counterexample_text(
 
 /// Whether the scenario parses, and this check is the first that it violates.
 fn violates_first(text: &str, protocol: &Registered, check: u8) -> bool {
-    let Ok(scenario) = parse(text, VOCABULARIES) else { return false };
+    let Ok(scenario) = parse(text, DECLARATIONS) else { return false };
     let Some(end_us) = scenario.end_us() else { return false };
     let mut world = world_of(&scenario, protocol);
     while world.violations().is_empty()
@@ -129,7 +129,7 @@ fn write_scenario(
     lines.push(format!("expect violated {plain}"));
     let script = lines.join("\n") + "\n";
     // Print it again to normalise the lines and their times.
-    Some(parse(&script, VOCABULARIES).ok()?.to_string())
+    Some(parse(&script, DECLARATIONS).ok()?.to_string())
 }
 
 /// The server that takes a transition, and the line that causes it.

@@ -20,13 +20,12 @@ use super::server::{ClientRequest, Environment, Execution, Server};
 use super::table::{FingerprintSet, Table};
 use super::{Bounds, Explored, MessageOf, Outcome, ProcessOf, Unsupported};
 use crate::check::Violation;
-use crate::process::NodeId;
+use crate::process::{NodeId, Process};
 use crate::world::{Kernel, World};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use breadth_first::Successor;
 use checks::CheckResult;
-use happens_before_sim::released::forward;
 use state::{Frontier, Usage};
 use steps::{Step, StepTrace};
 
@@ -177,8 +176,7 @@ impl<P: Explored> StateSpace<P> {
         checker: P::Check,
     ) {
         let mut state = State::default();
-        let epoch =
-            |server: &Server<P>| server.process.as_ref().map_or(0, |p| forward::status(p).epoch);
+        let epoch = |server: &Server<P>| server.process.as_ref().map_or(0, |p| p.status().epoch);
         self.epoch_max = servers.iter().map(epoch).max().unwrap_or(0) + self.bounds.epochs;
         for (from, to, message) in flights {
             let packet = self.intern_packet(from, to, message);

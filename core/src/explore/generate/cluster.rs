@@ -25,14 +25,11 @@ pub(super) fn add_cluster(protocol: HintedProtocol, seed: u64, kinds: &mut Vec<K
     add_link_rates(&mut rng, nodes, unit_us, kinds);
     let (heartbeat_us, election) = random_timeouts(&mut rng, latency, disk);
     let pace = Pace::new(latency, disk, heartbeat_us, election, nodes);
-    // The hints work on the released syntax tree, and may read the lines so far.
-    let mut lines = kinds.iter().map(Into::into).collect();
-    (protocol.hints.parameters)(&pace, seed, &mut lines);
+    (protocol.hints.parameters)(&pace, seed, kinds);
     let mut features = Rng::new(seed, Purpose::Generate, 9);
     if features.percent(60) {
-        (protocol.hints.features)(&pace, &mut features, &mut lines);
+        (protocol.hints.features)(&pace, &mut features, kinds);
     }
-    *kinds = lines.iter().map(Kind::from).collect();
     let operation_us = 4 * mean_us + disk.low + disk.high;
     let clients = *rng.pick(&[1, 2, 2, 3, 3, 4]);
     let mut rng = Rng::new(seed, Purpose::Generate, 2);

@@ -2,7 +2,7 @@
 
 use crate::draw::Purpose;
 use crate::language::{CHAOS, Draft, span_us};
-use crate::protocols::profile;
+use crate::protocols::find;
 use crate::rng::Rng;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -23,8 +23,8 @@ pub(super) fn design_text(header: &str, seed: u64) -> String {
     let kinds: Vec<&str> =
         CHAOS.iter().map(|(word, _)| *word).filter(|_| rng.percent(50)).collect();
     let chaos = format!("chaos intensity={} {}", rng.between(3, 10), kinds.join(" "));
-    if let Some(profile) = profile(happens_before_sim::design::PROTOCOL) {
-        (profile.adjust)(&mut draft, latency_us, &mut rng);
+    if let Some(registered) = find(happens_before_sim::design::PROTOCOL) {
+        (registered.adjust)(&mut draft, latency_us, &mut rng);
     }
     if draft.get("chaos").is_none() {
         // The rest of the run lets faults end and queues drain.

@@ -12,7 +12,7 @@ use crate::faults::FAULTS;
 use crate::kit::Scale;
 use crate::language::*;
 use crate::language::{Draft, expand, parse};
-use crate::protocols::{DECLARATIONS, VOCABULARIES, profile};
+use crate::protocols::{DECLARATIONS, find};
 use crate::rng::Rng;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -78,7 +78,7 @@ impl Trial<'_> {
         text.push('\n');
         let client_timeout_us = latency_us.1 * rng.between(5, 15);
         let has_services = declaration.is_some_and(|declaration| !declaration.services.is_empty());
-        for param in profile(self.protocol).map_or(&[][..], |profile| profile.params) {
+        for param in find(self.protocol).map_or(&[][..], |it| it.declaration.parameters) {
             let exactly = |us: u64| (us, us);
             let (from_us, to_us) = match param.scale {
                 Scale::UpToMinLatency => (0, latency_us.0),
@@ -92,7 +92,7 @@ impl Trial<'_> {
                 Scale::ClientTimeouts(times) => exactly(times * client_timeout_us),
                 _ => continue,
             };
-            let name = param.declared.name;
+            let name = param.name;
             if !self.sets(name) {
                 text += &format!("set {name} {from_us}us..{to_us}us\n");
             }
@@ -119,8 +119,8 @@ impl Trial<'_> {
             unit_us * 1_000 * length_factor
         );
         let mut draft = Draft::new(&text);
-        if let Some(profile) = profile(self.protocol) {
-            (profile.adjust)(&mut draft, latency_us.1, &mut rng);
+        if let Some(registered) = find(self.protocol) {
+            (registered.adjust)(&mut draft, latency_us.1, &mut rng);
         }
         self.expand_chaos(&draft.to_string())
     }
@@ -163,7 +163,7 @@ impl Trial<'_> {
         let Some(declaration) = DECLARATIONS.iter().find(|it| it.name == self.protocol) else {
             return text.to_string();
         };
-        let Ok(scenario) = parse(text, VOCABULARIES) else { return text.to_string() };
+        let Ok(scenario) = parse(text, DECLARATIONS) else { return text.to_string() };
         // A protocol that stores nothing gets no disk faults, because they would have no effect.
         let mut disk_faults = FAULTS.iter().filter(|fault| fault.kind == ChaosKind::Disk);
         let untolerated = declaration.faults.beyond;
@@ -188,7 +188,7 @@ fn key_value_workload(rng: &mut Rng) -> String {
 }
 
 fn is_client_tries(parameter: &Parameter) -> bool {
-    parameter.name == crate::kit::client_tries(1).declared.name
+    parameter.name == crate::kit::client_tries(1).name
 }
 
 /// The scenario for a protocol without hints.
@@ -203,16 +203,12 @@ pub(super) fn generic_scenario(protocol: &str, seed: u64, bugs: &[String]) -> Sc
     }
     // Vary the numeric parameters for which a single value would exercise little.
     let mut sample_rng = Rng::new(seed, Purpose::Generate, 25);
-    for param in profile(protocol).map_or(&[][..], |profile| profile.params) {
+    for param in find(protocol).map_or(&[][..], |it| it.declaration.parameters) {
         let Some(sample) = param.sample else { continue };
         for _ in 0..sample.skip {
             sample_rng.pick(sample.values);
         }
-        lines.push_str(&format!(
-            "set {} {}\n",
-            param.declared.name,
-            sample_rng.pick(sample.values)
-        ));
+        lines.push_str(&format!("set {} {}\n", param.name, sample_rng.pick(sample.values)));
     }
     let bugs: Vec<&str> = bugs.iter().map(String::as_str).collect();
     // In an asynchronous system, only the checks that need no timing assumption are promised, and
@@ -241,5 +237,5 @@ pub(super) fn generic_scenario(protocol: &str, seed: u64, bugs: &[String]) -> Sc
         system,
         nodes: (nodes_min, nodes_max),
     };
-    parse(&trial.text(seed), VOCABULARIES).unwrap_or_default()
+    parse(&trial.text(seed), DECLARATIONS).unwrap_or_default()
 }

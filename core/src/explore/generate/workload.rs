@@ -72,7 +72,7 @@ pub(super) fn add_commands(seed: u64, shape: &Shape, timed: &mut Timed) {
         if let Some((selector, command)) =
             (shape.protocol.hints.command)(&mut rng, u64::from(shape.nodes))
         {
-            timed.push((rng.between(1, shape.end_us), Action::Tell((&selector).into(), command)));
+            timed.push((rng.between(1, shape.end_us), Action::Tell(selector, command)));
         }
     }
 }

@@ -5,7 +5,7 @@ use super::{Deadlines, relax_timeouts};
 use crate::draw::Purpose;
 use crate::explore::generate::HANGING_DISK;
 use crate::language::*;
-use crate::protocols::profile;
+use crate::protocols::find;
 use crate::rng::Rng;
 use crate::world::HangingDisk;
 
@@ -15,8 +15,8 @@ pub(in crate::explore) const STILL_HANGS: &str = "the disk still hangs";
 /// The scenario's cluster and clients on a sound network, where one disk hangs for good and in most
 /// runs the leader crashes too. It is `None` unless the protocol and the seed call for that.
 pub(super) fn liveness_test(random: &Scenario) -> Option<Scenario> {
-    let profile = profile(random.protocol())?;
-    let promise = profile.hanging_disk?;
+    let registered = find(random.protocol())?;
+    let promise = registered.hanging_disk?;
     let tolerated = (random.nodes() - 1) / promise.servers_per_fault;
     let has_work = random.clients().any(|client| client.every_us.is_some());
     // Resume files are keyed by the text of a sweep's first seed, which is usually 0.
@@ -31,7 +31,7 @@ pub(super) fn liveness_test(random: &Scenario) -> Option<Scenario> {
     // Zab breaks ties by number, so its last two servers are the likeliest to win an election.
     let last = u64::from(random.nodes()) - 1;
     let first = if rng.percent(50) { last - 1 } else { 0 };
-    let server = profile.declaration.server(rng.between(first, last) as u16);
+    let server = registered.declaration.server(rng.between(first, last) as u16);
     let hang_us = if rng.percent(25) { 0 } else { rng.between(0, 4 * election_us) };
     let crash_us = hang_us.max(4 * election_us) + rng.between(0, 2 * election_us);
     // By then no server answers in the belief that the old leader is still there.
@@ -86,7 +86,7 @@ mod tests {
 
     #[test]
     fn each_protocol_keeps_its_promise() {
-        let promising = crate::protocols::PROFILES.iter().filter(|it| it.hanging_disk.is_some());
+        let promising = crate::protocols::PROTOCOLS.iter().filter(|it| it.hanging_disk.is_some());
         let promising: Vec<&str> = promising.map(|it| it.declaration.name).collect();
         assert_eq!(promising, ["raft", "paxos", "multipaxos", "abd", "zab", "registry", "pbft"]);
         for protocol in promising {

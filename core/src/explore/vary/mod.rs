@@ -38,13 +38,6 @@ use nemesis::Nemesis;
 use rules::{Fault, Rule, Target, Trigger};
 use traffic::{Sent, Traffic};
 
-#[doc(hidden)]
-#[deprecated(note = "renamed to `Sampler`")]
-pub type Dice = Sampler;
-#[doc(hidden)]
-#[deprecated(note = "renamed to `MessageType`")]
-pub type Shape = MessageType;
-
 /// The share of the runs in which outages overlap.
 const OVERLAP_PERCENT: u64 = 30;
 /// The share of the warm runs in which each outage runs its course. In all of them, that would leave too

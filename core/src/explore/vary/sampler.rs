@@ -38,13 +38,7 @@ pub struct Sampler(Rng);
 impl Sampler {
     /// One stream of a run's choices. Neither `chaos` nor the simulator uses these streams.
     pub fn of(seed: u64, stream: Stream) -> Sampler {
-        Sampler::new(seed, stream as u64)
-    }
-
-    /// The released form of [`Sampler::of`], which takes the stream's number.
-    #[doc(hidden)]
-    pub fn new(seed: u64, stream: u64) -> Sampler {
-        Sampler(Rng::new(seed, Purpose::Generate, (1 << 32) + stream))
+        Sampler(Rng::new(seed, Purpose::Generate, (1 << 32) + stream as u64))
     }
 
     /// A number from `low..=high`, of which each doubling is equally likely. That suits a time that has
@@ -58,12 +52,6 @@ impl Sampler {
                 return drawn;
             }
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `log_uniform`")]
-    pub fn scale(&mut self, low: u64, high: u64) -> u64 {
-        self.log_uniform(low, high)
     }
 
     /// These items in a random order.

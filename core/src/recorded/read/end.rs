@@ -5,7 +5,7 @@ use super::fields::{
     text, text_or_empty, to_u32, whole_number,
 };
 use super::{Read, Value};
-use crate::recorded::keywords::{LINE_STATES, OUTCOMES};
+use crate::recorded::keywords::LINE_STATES;
 use crate::recorded::{Recorded, Violated};
 use crate::run::{Beat, CaptionPoint, FlagView, LineView, Verdict};
 use alloc::string::String;
@@ -91,12 +91,24 @@ fn violated<V: Value>(recorded: &Recorded, value: &V) -> Read<Violated> {
 }
 
 fn verdict<V: Value>(value: &V) -> Read<Verdict> {
+    use crate::run::VerdictStatus::{self, Holds, NotDue, NotJudged, Unknown, Violated};
+    const OUTCOMES: [(VerdictStatus, &str); 4] =
+        [(Holds, "Holds"), (Violated, "Violated"), (Unknown, "Unknown"), (NotDue, "Pending")];
     let is = |name: &str| value.field(name).and_then(|field| field.truth()).unwrap_or(false);
+    let (formal, detail) = (text_or_empty(value, "formal"), text_or_empty(value, "detail"));
+    // The format has four outcomes, and tells the other cases apart by the detail.
+    let stored = keyword(value, "outcome", &OUTCOMES)?;
+    let status = match stored {
+        Holds | NotDue if detail.starts_with("not judged: ") => NotJudged,
+        NotDue if !formal.is_empty() => Unknown,
+        status => status,
+    };
     Ok(Verdict {
         plain: text(value, "plain")?,
-        formal: text_or_empty(value, "formal"),
-        outcome: keyword(value, "outcome", &OUTCOMES)?,
-        detail: text_or_empty(value, "detail"),
+        formal,
+        status,
+        is_pending: stored == NotDue,
+        detail,
         expected: is("expected"),
         line: to_u32(number_or(value, "line", 0)?, "line")?,
         fails: is("fails"),

@@ -5,7 +5,8 @@ use super::fields::{
 };
 use super::{Read, Value};
 use crate::declare::{
-    CheckInfo, Declaration, EventKind, FaultModel, LOG_CELLS, MessageKind, NodeKind, StateKind,
+    CheckInfo, Declaration, EventKind, FaultModel, LOG_CELLS, MessageKind, Names, NodeKind,
+    StateKind,
 };
 use crate::recorded::keywords::{FAMILIES, SYMBOLS};
 use crate::recorded::{FORMAT, Recorded, VERSION};
@@ -85,6 +86,7 @@ fn declaration<V: Value>(protocol: &V) -> Read<Declaration> {
     }
     Ok(Declaration {
         name: required("name")(protocol)?,
+        names: Names::NONE,
         title: required("title")(protocol)?,
         version: 1,
         source: optional("source"),

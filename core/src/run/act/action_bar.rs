@@ -41,6 +41,7 @@ pub(in crate::run) fn action(
     }
 }
 
+#[doc(hidden)]
 impl Run {
     fn selected(&self, selector: &Selector) -> Option<NodeId> {
         self.world.selected(selector, (LineClass::At, 0)).first().copied()

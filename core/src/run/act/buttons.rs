@@ -35,7 +35,7 @@ impl ScenarioButton {
     pub fn new(run: &Run, button: &Button) -> Result<ScenarioButton, String> {
         let press = match &button.effect {
             ButtonEffect::Act(action) => {
-                let parsed = parse_action(action, &run.scenario, run.protocol);
+                let parsed = parse_action(action, &run.scenario, run.protocol.declaration);
                 Press::Act(parsed.map_err(|errors| first_error(&errors))?)
             }
             ButtonEffect::Edit(changes) => {
@@ -68,6 +68,7 @@ fn applied(changes: &[ScenarioChange], text: &str) -> String {
     changes.iter().fold(text.to_string(), |text, change| change.applied_to(&text))
 }
 
+#[doc(hidden)]
 impl Run {
     /// The scenario after the button whose action is `!edit N`, to pass to [`edit`](Run::edit).
     /// Returns `None` if [`actions`](Run::actions) has no such button.

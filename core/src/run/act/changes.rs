@@ -5,6 +5,7 @@ use crate::language::{
     Action, Diagnostic, Switched, insert_action, parse_action, resolve_protocol, set_time, switch,
 };
 use crate::run::Run;
+use crate::run::play::build::declarations;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -51,12 +52,13 @@ impl Run {
     ///
     /// # Errors
     /// Returns a diagnostic for each mistake in the action.
+    #[doc(hidden)]
     pub fn preview(&self, action: &str) -> Result<Edit, Vec<Diagnostic>> {
         self.plan_action(action).map(|(edit, _)| edit)
     }
 
     fn plan_action(&self, action: &str) -> Result<(Edit, Action), Vec<Diagnostic>> {
-        let parsed = parse_action(action, &self.scenario, self.protocol)?;
+        let parsed = parse_action(action, &self.scenario, self.protocol.declaration)?;
         let at = self.now_us + 1;
         let (replaced, line) = insert_action(&self.text, &self.scenario, at, &parsed);
         let text = replaced.lines().nth(line as usize - 1).unwrap_or("").to_string();
@@ -65,6 +67,7 @@ impl Run {
 
     /// The edit that would move an `at` line to `time_us`, or `None` for any other line. To apply
     /// it, pass [`Edit::replaced`] to [`edit`](Run::edit).
+    #[doc(hidden)]
     pub fn retimed(&self, line: u32, time_us: u64) -> Option<Edit> {
         let (replaced, line) = set_time(&self.text, &self.scenario, line, time_us)?;
         let text = replaced.lines().nth(line as usize - 1).unwrap_or("").to_string();
@@ -76,9 +79,11 @@ impl Run {
     /// # Errors
     /// Returns the reasons why the scenario cannot run with that protocol. The list is empty if the
     /// protocol is unknown.
+    #[doc(hidden)]
     pub fn switched(&self, protocol: &str) -> Result<Switched, Vec<Diagnostic>> {
         // The name of a mode would need a `set` line as well.
-        let other = resolve_protocol(protocol, &self.known).filter(|(_, mode)| mode.is_none());
-        switch(&self.text, self.protocol.vocabulary, other.ok_or(Vec::new())?.0)
+        let other = resolve_protocol(protocol, &declarations(&self.known))
+            .filter(|(_, mode)| mode.is_none());
+        switch(&self.text, self.protocol.declaration, other.ok_or(Vec::new())?.0)
     }
 }

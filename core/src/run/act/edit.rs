@@ -173,6 +173,7 @@ impl Run {
     ///
     /// # Errors
     /// As for [`edit`](Run::edit).
+    #[doc(hidden)]
     pub fn begin_edit(&mut self, text: &str) -> Result<(), Vec<Diagnostic>> {
         let (scenario, protocol) = read(text, &self.known)?;
         let plan = self.plan_of(&scenario);
@@ -188,7 +189,6 @@ impl Run {
             }
             self.text = text.into();
             self.scenario = scenario;
-            self.released.take();
             self.picture_notes.take();
             self.outlook.take();
             self.causes.take();
@@ -203,6 +203,7 @@ impl Run {
     ///
     /// It plays the result, and comments out the expectations that no longer hold, such as the one
     /// for the bug's violation. Captions that were written for the bug are no longer shown.
+    #[doc(hidden)]
     pub fn without_bug(&self, bug: &str) -> String {
         if !self.scenario.bugs().iter().any(|known| known == bug) {
             return self.text.clone();

@@ -131,6 +131,7 @@ fn fill(text: &str, words: &[(&str, &str)]) -> String {
     words.iter().fold(text.to_string(), |text, (placeholder, word)| text.replace(placeholder, word))
 }
 
+#[doc(hidden)]
 impl Run {
     /// Adds the rows whose conditions hold and whose actions the scenario allows.
     fn offer(
@@ -167,7 +168,7 @@ impl Run {
     /// Parses an action. Returns `None` if it is invalid in this scenario, or if the timing or
     /// failure model forbids it.
     fn allowed(&self, line: &str) -> Option<Action> {
-        let parsed = parse_action(line, &self.scenario, self.protocol).ok()?;
+        let parsed = parse_action(line, &self.scenario, self.protocol.declaration).ok()?;
         self.world.model_allows(&parsed).is_ok().then_some(parsed)
     }
 

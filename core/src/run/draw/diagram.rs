@@ -44,6 +44,7 @@ struct Follower {
     next: Option<World>,
 }
 
+#[doc(hidden)]
 impl Run {
     /// What the protocol shows at the cursor. Draw it with `picture::Stage`.
     pub fn diagram(&self) -> Diagram {

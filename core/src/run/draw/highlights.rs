@@ -28,6 +28,7 @@ pub struct CaptionPoint {
     pub names: Vec<String>,
 }
 
+#[doc(hidden)]
 impl Run {
     /// What the captions up to the cursor have pointed at, in the order in which they were shown.
     pub fn caption_points(&self) -> Vec<CaptionPoint> {

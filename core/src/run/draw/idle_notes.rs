@@ -44,6 +44,7 @@ impl Seen {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     /// The phrases of `# words:` and the names of `# hide:` that match nothing, as (line, why). If the
     /// scenario has any such comment, this plays it once more.

@@ -31,6 +31,7 @@ impl LostEntryCache {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     /// How long a lost entry is shown, in virtual µs. At the default pace that is one second on
     /// screen, where a median message takes 600 ms.

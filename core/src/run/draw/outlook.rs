@@ -16,6 +16,7 @@ pub(crate) const CAPTIONS_SAMPLED_MAX: usize = 24;
 /// Of the states that nodes take, no more than this many are sampled.
 const STATES_SAMPLED_MAX: usize = 8;
 
+#[doc(hidden)]
 impl Run {
     /// What the picture will have to show in the course of the run. Draw the stage through it, and
     /// nodes keep their places. The first call plays the run once more, unless users' programs are

@@ -112,6 +112,7 @@ impl PictureNotes {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     pub(in crate::run) fn picture_notes(&self) -> &PictureNotes {
         self.picture_notes.get_or_init(|| PictureNotes::of(self))

@@ -44,11 +44,11 @@ impl Protocol for Drawn {
     type Check = ();
     const DECLARATION: &'static crate::declare::Declaration = Echo::DECLARATION;
 
-    fn config(setup: &Setup) -> crate::protocols::echo::Config {
+    fn config(setup: &Setup) -> crate::world::ConfigOf<Echo> {
         Echo::config(setup)
     }
 
-    fn request(call: &OperationCall, fresh: u64) -> Option<crate::protocols::echo::Shout> {
+    fn request(call: &OperationCall, fresh: u64) -> Option<crate::world::CommandOf<Echo>> {
         Echo::request(call, fresh)
     }
 

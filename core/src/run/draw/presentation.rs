@@ -54,6 +54,7 @@ pub(super) fn title_of<'a>(part: &'a Element, panels: &'a [Panel]) -> &'a str {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     /// Changes how [`diagram`](Run::diagram) and the still pictures present the run.
     pub fn set_presentation(&mut self, presentation: Presentation) {

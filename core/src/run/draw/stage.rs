@@ -21,6 +21,7 @@ use happens_before_primitives::order::CompactSort;
 const SHOWN_CELLS_MAX: usize = 64;
 const ACCUSED_CELLS_MAX: usize = 2_000;
 
+#[doc(hidden)]
 impl Run {
     /// The nodes, links and messages at the cursor, ready to be drawn.
     pub fn stage(&self) -> StageView {

@@ -3,6 +3,7 @@
 use crate::run::Run;
 use crate::world::{TraceEvent, TraceEventKind};
 
+#[doc(hidden)]
 impl Run {
     /// The events up to the head at which a node's displayed status changed, without the first
     /// `from` of them. A timeline draws one lane for each node from these.

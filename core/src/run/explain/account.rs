@@ -85,6 +85,7 @@ pub struct Account {
     pub causes: Vec<Before>,
 }
 
+#[doc(hidden)]
 impl Run {
     /// Explains why an event happened. Returns `None` if the trace has no such event.
     pub fn account(&self, event: EventId) -> Option<Account> {

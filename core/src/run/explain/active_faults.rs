@@ -116,6 +116,7 @@ pub struct FaultNote {
     pub beyond: &'static str,
 }
 
+#[doc(hidden)]
 impl Run {
     /// The faults in effect on the named node at the cursor. Empty if there is no such node.
     pub fn active_faults(&self, name: &str) -> Vec<FaultNote> {
@@ -141,7 +142,8 @@ impl Run {
     /// Describes the fault that an action, such as `disk n1 full`, would inject. Returns `None` if
     /// the action is invalid or is not a fault.
     pub fn fault_note(&self, action: &str) -> Option<FaultNote> {
-        let parsed = crate::language::parse_action(action, &self.scenario, self.protocol);
+        let parsed =
+            crate::language::parse_action(action, &self.scenario, self.protocol.declaration);
         let parsed = parsed.ok()?;
         let (fault, beyond) = (parsed.fault()?, self.why_untolerated(&parsed, None));
         Some(FaultNote { words: action.to_string(), models: fault.models, beyond })

@@ -6,6 +6,7 @@ use crate::world::{EventId, NONE};
 use alloc::vec::Vec;
 use core::cell::Ref;
 
+#[doc(hidden)]
 impl Run {
     /// The logical timestamps of [`all_events`](Run::all_events), by position and computed on
     /// demand. An event's timestamp never changes while the event is in the trace, except in a

@@ -157,6 +157,7 @@ fn operation_at(event: &TraceEvent) -> Option<u32> {
     matches!(event.what, Request | Answer | GiveUp).then_some(event.a)
 }
 
+#[doc(hidden)]
 impl Run {
     fn chronicle<T>(&self, query: impl FnOnce(&Chronicle) -> T) -> T {
         query(&Chronicle {

@@ -23,6 +23,7 @@ pub fn words_of(run: &Run, event: u32) -> String {
     with_text(it, run.names(), run.declaration(), run.text_of(event).unwrap_or(""))
 }
 
+#[doc(hidden)]
 impl Run {
     /// The body of the message that an event sends, receives or loses, or the lines that it logs.
     /// Only guest nodes and the harness's recordings have these, and only up to the cursor. Long texts are cut short.

@@ -40,6 +40,7 @@ pub enum OperationState {
     GaveUp,
 }
 
+#[doc(hidden)]
 impl Run {
     /// The client operations up to the cursor, oldest first.
     pub fn operations(&self) -> Vec<OperationView> {

@@ -31,6 +31,7 @@ pub struct StateChange {
     pub fields: Vec<FieldChange>,
 }
 
+#[doc(hidden)]
 impl Run {
     /// How the step that produced an event changed that event's node. Returns `None` if the event
     /// has no node. The cursor does not move.

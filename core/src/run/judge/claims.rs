@@ -1,7 +1,7 @@
 //! What was judged: each claim of an input, with its verdict or the reason why it has none. This is
 //! the only place that decides whether a result is a success.
 
-use super::verdict::{Outcome, Verdict, VerdictStatus};
+use super::verdict::{Verdict, VerdictStatus};
 use crate::declare::CheckKind;
 use crate::language::{Kind, Scenario, listed};
 use crate::run::{Run, seconds};
@@ -150,7 +150,7 @@ impl Claim {
             VerdictStatus::NotDue if is_over => {
                 return claim(ClaimStatus::Unknown).because("the run ends before this is decided");
             }
-            VerdictStatus::Unknown if verdict.outcome == Outcome::Unknown => ClaimStatus::Unknown,
+            VerdictStatus::Unknown if !verdict.is_pending => ClaimStatus::Unknown,
             // That includes a check for which it is too early to tell, if no line demands it.
             _ => ClaimStatus::NotJudged,
         })
@@ -337,6 +337,7 @@ impl Run {
     }
 
     /// Like [`claims`](Run::claims), with only these of the run's verdicts.
+    #[doc(hidden)]
     pub fn claims_of(&self, verdicts: &[Verdict]) -> Claims {
         let (limit, switched_off) = (self.limit_before(self.length_us()), self.switched_off());
         let all = verdicts.iter().chain(&switched_off);

@@ -9,6 +9,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_sim::design::{Design, PartId, PartKind, Setting, Stage, Step, Verb};
 
+#[doc(hidden)]
 impl Run {
     /// The [warnings](Run::warnings) about a design's parts and settings. They are known before it runs.
     pub fn design_warnings(&self) -> Vec<(u32, String)> {

@@ -4,7 +4,6 @@
 pub(super) mod claims;
 mod condition;
 pub(super) mod design_warnings;
-pub(super) mod former_names;
 mod prerequisites;
 pub(super) mod properties;
 mod report;

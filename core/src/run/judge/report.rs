@@ -2,7 +2,7 @@
 
 use super::properties::{actual_value, found_value, holds, no_verdict};
 use super::unjudged::judged_with;
-use super::verdict::{Outcome, Verdict, describe};
+use super::verdict::{Verdict, VerdictStatus};
 use super::{Condition, GoalView, Item, Judge, stall, violated};
 use crate::check::Judgement;
 use crate::declare::CheckKind;
@@ -70,10 +70,9 @@ impl Judge {
         let checks = self.declaration.checks.iter().enumerate();
         let off = checks.filter(|&(check, _)| !self.is_listed(check, world));
         let verdicts = off.filter_map(|(check, declared)| {
-            let (outcome, detail) =
-                describe(Judgement::NotJudged(self.why_off(check, world)?), false);
-            let (plain, formal) = (declared.plain.to_string(), declared.formal.to_string());
-            Some(Verdict { plain, formal, outcome, detail, expected: false, line: 0, fails: false })
+            let off =
+                Verdict::of_judgement(Judgement::NotJudged(self.why_off(check, world)?), false);
+            Some(Verdict { plain: declared.plain.into(), formal: declared.formal.into(), ..off })
         });
         verdicts.collect()
     }
@@ -84,7 +83,7 @@ impl Judge {
         let checks = checks.map(|check| self.check_verdict(check, now_us, world));
         // The protocol's assertions are listed only when one has failed.
         let checks = checks.filter(|v| {
-            CheckKind::of(&v.formal) != CheckKind::Assertions || v.outcome == Outcome::Violated
+            CheckKind::of(&v.formal) != CheckKind::Assertions || v.status == VerdictStatus::Violated
         });
         let items =
             self.items.iter().filter(|item| !self.is_a_check(item) && !item.condition.is_goal());
@@ -100,7 +99,7 @@ impl Judge {
     fn verdict_so_far(&self, item: &Item, now_us: u64, world: &World) -> Option<Verdict> {
         let verdict = self.item_verdict(item, now_us, world);
         let (property, is_met) = match &item.condition {
-            _ if verdict.outcome != Outcome::Pending => return None,
+            _ if !verdict.is_pending => return None,
             Condition::Finally(property) => (property, holds(property, 0, now_us, world)),
             Condition::Always(property, _) => (property, true),
             Condition::Reach(Some(property), None) if item.waits_for_end => {
@@ -112,11 +111,15 @@ impl Judge {
         if has_no_value || no_verdict(property, now_us, world).is_some() {
             return None;
         }
-        let (outcome, word) =
-            if is_met { (Outcome::Holds, "holds") } else { (Outcome::Violated, "not met") };
+        let (status, word) = if is_met {
+            (VerdictStatus::Holds, "holds")
+        } else {
+            (VerdictStatus::Violated, "not met")
+        };
         let value = actual_value(property, now_us, world);
         let colon = if value.is_empty() { "" } else { ": " };
-        Some(Verdict { outcome, detail: alloc::format!("{word} so far{colon}{value}"), ..verdict })
+        let detail = alloc::format!("{word} so far{colon}{value}");
+        Some(Verdict { status, is_pending: false, detail, ..verdict })
     }
 
     /// The goals, and when each was reached, up to `now_us`.
@@ -166,19 +169,21 @@ impl Judge {
         let declared = &self.declaration.checks[check];
         let violation = world.violations().iter().find(|v| usize::from(v.check) == check);
         let expecting = self.expecting(check);
-        let (outcome, detail) = match violation {
+        let verdict = match violation {
             Some(violation) => {
                 let at = seconds(violation.time_us);
-                (Outcome::Violated, alloc::format!("violated at {at}"))
+                Verdict::new(VerdictStatus::Violated, alloc::format!("violated at {at}"))
             }
             None => {
                 match self.unjudged.iter().find(|conditional| conditional.check == declared.formal)
                 {
-                    Some(conditional) => (Outcome::Unknown, judged_with(conditional)),
+                    Some(conditional) => {
+                        Verdict::new(VerdictStatus::Unknown, judged_with(conditional))
+                    }
                     None => {
                         let decided = expecting.and_then(|item| item.decided);
                         let is_due = decided.is_some_and(|(_, at_us)| at_us <= now_us);
-                        describe(world.judgement(check as u8, now_us), is_due)
+                        Verdict::of_judgement(world.judgement(check as u8, now_us), is_due)
                     }
                 }
             }
@@ -191,11 +196,10 @@ impl Judge {
         Verdict {
             plain: declared.plain.to_string(),
             formal: declared.formal.to_string(),
-            outcome,
-            detail,
             expected,
             line: expecting.map_or(0, |item| item.line),
-            fails: outcome == Outcome::Violated && !expected,
+            fails: verdict.fails && !expected,
+            ..verdict
         }
     }
 
@@ -208,33 +212,30 @@ impl Judge {
             }
             _ => decided,
         };
-        let (outcome, detail) = match decided {
-            Some((true, at_us)) => (Outcome::Holds, alloc::format!("held at {}", seconds(at_us))),
+        let verdict = match decided {
+            Some((true, at_us)) => {
+                Verdict::new(VerdictStatus::Holds, alloc::format!("held at {}", seconds(at_us)))
+            }
             Some((false, at_us)) => {
                 let at = seconds(at_us);
                 let why = if item.reason.is_empty() { "" } else { ": " };
                 let late = item.condition.is_progress().then(|| stall::next_answer(world, at_us));
                 let late = late.flatten().unwrap_or_default();
-                (Outcome::Violated, alloc::format!("not met at {at}{why}{}{late}", item.reason))
+                Verdict::new(
+                    VerdictStatus::Violated,
+                    alloc::format!("not met at {at}{why}{}{late}", item.reason),
+                )
             }
             None if let Some((why, at_us)) = &item.no_verdict
                 && *at_us <= now_us =>
             {
-                describe(why.clone(), true)
+                Verdict::of_judgement(why.clone(), true)
             }
             None if item.condition == Condition::Unjudged => {
-                (Outcome::Unknown, item.reason.clone())
+                Verdict::new(VerdictStatus::Unknown, item.reason.clone())
             }
-            None => (Outcome::Pending, "not due yet".to_string()),
+            None => Verdict::new(VerdictStatus::NotDue, "not due yet".to_string()),
         };
-        Verdict {
-            plain: item.text.clone(),
-            formal: String::new(),
-            outcome,
-            detail,
-            expected: false,
-            line: item.line,
-            fails: outcome == Outcome::Violated,
-        }
+        Verdict { plain: item.text.clone(), line: item.line, ..verdict }
     }
 }

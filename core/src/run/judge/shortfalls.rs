@@ -69,6 +69,7 @@ pub enum Shortfall {
     },
 }
 
+#[doc(hidden)]
 impl Run {
     /// The parts of a goal that are not met at the cursor. `goal` is the description in its `goal`
     /// line, and the list is empty if the scenario has no such line.

@@ -47,7 +47,7 @@ mod tests {
     use crate::declare::{CheckKind, Parameter, Unit};
     use crate::explore::{System, Trial};
     use crate::protocols::{DECLARATIONS, find};
-    use crate::run::{Outcome, Run, Verdict};
+    use crate::run::{Run, Verdict, VerdictStatus};
     use alloc::vec::Vec;
 
     /// Every protocol with conditional checks, with each value of each parameter that they depend
@@ -212,7 +212,11 @@ mod tests {
         ] {
             let (run, verdicts) = finish(line);
             let [verdict] = &verdicts[..] else { panic!("{line}: {verdicts:?}") };
-            assert_eq!((verdict.outcome, &*verdict.detail), (Outcome::Unknown, why), "{line}");
+            assert_eq!(
+                (verdict.status(), &*verdict.detail),
+                (VerdictStatus::Unknown, why),
+                "{line}"
+            );
             assert!(!verdict.fails && run.goals().is_empty(), "{line}");
         }
         let (_, verdicts) = finish("expect violated the same order everywhere");
@@ -221,6 +225,6 @@ mod tests {
             "set order total\nlatency 1ms\nat 1ms tell n1 broadcast 1\nat 2ms tell n2 broadcast 2\n\
              expect the same order everywhere",
         );
-        assert_eq!(verdicts[0].outcome, Outcome::Holds);
+        assert_eq!(verdicts[0].status(), VerdictStatus::Holds);
     }
 }

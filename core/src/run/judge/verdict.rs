@@ -4,20 +4,6 @@ use crate::check::Judgement;
 use alloc::format;
 use alloc::string::String;
 
-/// The result of a check or an expectation. [`Verdict::status`] tells more cases apart.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub enum Outcome {
-    /// Nothing contradicts it so far. That includes a check which was not judged.
-    Holds,
-    /// It does not hold.
-    Violated,
-    /// A search ran out of budget, or the scenario asks for a verdict that the run cannot give.
-    Unknown,
-    /// There is no result yet: an expectation is not due, or a check cannot tell yet.
-    Pending,
-}
-
 /// The status of a [`Verdict`], as shown to users.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -49,14 +35,15 @@ impl VerdictStatus {
 
 /// The verdict on one of the protocol's checks or one of the scenario's expectations.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
 pub struct Verdict {
     /// The check's name in plain words, or the expectation's line.
     pub plain: String,
     /// The check's formal name. Empty for an expectation.
     pub formal: String,
-    /// The coarse result. [`Verdict::status`] tells more cases apart.
-    pub outcome: Outcome,
+    pub(crate) status: VerdictStatus,
+    /// Whether the rest of the run may still decide it, and nothing demands a result yet.
+    pub(crate) is_pending: bool,
     /// The evidence or reason, such as "violated at 1.318 s", "18 operations", "not judged: no
     /// reads so far" or "not due yet".
     pub detail: String,
@@ -68,44 +55,82 @@ pub struct Verdict {
     pub fails: bool,
 }
 
-// Callers build `Verdict` and recordings store it, so it can gain no field. The start of `detail`
-// carries the rest of the status.
-const NOT_JUDGED: &str = "not judged: ";
-const TOO_EARLY: &str = "too early to tell: ";
-const UNKNOWN: &str = "unknown: ";
-
 const UNREPORTED: &str = "it reports no violation, but does not say what it examined";
 
 impl Verdict {
-    /// Tells apart what holds, is violated, is unknown, is not judged and is not due.
+    /// Whether it holds, is violated, is unknown, is not judged or is not due.
     pub fn status(&self) -> VerdictStatus {
-        match self.outcome {
-            Outcome::Violated => VerdictStatus::Violated,
-            Outcome::Unknown => VerdictStatus::Unknown,
-            _ if self.detail.starts_with(NOT_JUDGED) => VerdictStatus::NotJudged,
-            Outcome::Holds => VerdictStatus::Holds,
-            Outcome::Pending if self.formal.is_empty() => VerdictStatus::NotDue,
-            Outcome::Pending => VerdictStatus::Unknown,
-        }
+        self.status
     }
 
     /// The [`detail`](Verdict::detail), for a place that shows the status beside it.
     pub fn reason(&self) -> &str {
-        let without = |prefix: &str| self.detail.strip_prefix(prefix);
-        without(NOT_JUDGED).or_else(|| without(UNKNOWN)).unwrap_or(&self.detail)
+        let rest = self.detail.strip_prefix(self.status.word());
+        rest.and_then(|rest| rest.strip_prefix(": ")).unwrap_or(&self.detail)
+    }
+
+    /// Whether it is unknown although a result is due.
+    #[doc(hidden)]
+    pub fn is_undecided(&self) -> bool {
+        self.status == VerdictStatus::Unknown && !self.is_pending
+    }
+
+    /// The coarser word that recordings and JSON have under `outcome`.
+    #[doc(hidden)]
+    pub fn outcome(&self) -> &'static str {
+        match self.status {
+            VerdictStatus::Holds | VerdictStatus::NotJudged => "Holds",
+            VerdictStatus::Violated => "Violated",
+            VerdictStatus::Unknown if !self.is_pending => "Unknown",
+            VerdictStatus::Unknown | VerdictStatus::NotDue => "Pending",
+        }
+    }
+
+    /// A verdict that has no name or line yet. It fails the run if it is a violation.
+    pub(crate) fn new(status: VerdictStatus, detail: String) -> Verdict {
+        Verdict {
+            plain: String::new(),
+            formal: String::new(),
+            status,
+            is_pending: status == VerdictStatus::NotDue,
+            detail,
+            expected: false,
+            line: 0,
+            fails: status == VerdictStatus::Violated,
+        }
+    }
+
+    /// The same for a check without a violation. `is_demanded` says that the scenario expects it to
+    /// hold by now.
+    pub(in crate::run) fn of_judgement(judgement: Judgement, is_demanded: bool) -> Verdict {
+        let because =
+            |status: VerdictStatus, why| Verdict::new(status, format!("{}: {why}", status.word()));
+        match judgement {
+            Judgement::Holds(examined) => Verdict::new(VerdictStatus::Holds, examined),
+            Judgement::TooEarly(why) => Verdict {
+                is_pending: !is_demanded,
+                ..Verdict::new(VerdictStatus::Unknown, format!("too early to tell: {why}"))
+            },
+            Judgement::Unknown(why) => because(VerdictStatus::Unknown, why),
+            Judgement::NotJudged(why) => because(VerdictStatus::NotJudged, why),
+            _ => because(VerdictStatus::NotJudged, UNREPORTED.into()),
+        }
     }
 }
 
-/// The outcome and detail of a check without a violation. `is_demanded` says that the scenario
-/// expects it to hold by now.
-pub(in crate::run) fn describe(judgement: Judgement, is_demanded: bool) -> (Outcome, String) {
-    match judgement {
-        Judgement::Holds(examined) => (Outcome::Holds, examined),
-        Judgement::TooEarly(why) if is_demanded => (Outcome::Unknown, format!("{TOO_EARLY}{why}")),
-        Judgement::TooEarly(why) => (Outcome::Pending, format!("{TOO_EARLY}{why}")),
-        Judgement::Unknown(why) => (Outcome::Unknown, format!("{UNKNOWN}{why}")),
-        // Released programs require `Holds` of every check that nothing is wrong with.
-        Judgement::NotJudged(why) => (Outcome::Holds, format!("{NOT_JUDGED}{why}")),
-        _ => describe(Judgement::not_judged(UNREPORTED), is_demanded),
+#[cfg(feature = "serde")]
+impl serde::Serialize for Verdict {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        use serde::ser::SerializeStruct;
+        let mut object = serializer.serialize_struct("Verdict", 8)?;
+        object.serialize_field("plain", &self.plain)?;
+        object.serialize_field("formal", &self.formal)?;
+        object.serialize_field("outcome", self.outcome())?;
+        object.serialize_field("detail", &self.detail)?;
+        object.serialize_field("expected", &self.expected)?;
+        object.serialize_field("line", &self.line)?;
+        object.serialize_field("fails", &self.fails)?;
+        object.serialize_field("status", self.status.word())?;
+        object.end()
     }
 }

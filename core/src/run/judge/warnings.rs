@@ -35,6 +35,7 @@ fn load_set_by(kind: &Kind) -> Option<(Option<Name>, &Value)> {
     matches!(name, "rate" | "users").then_some((node, value))
 }
 
+#[doc(hidden)]
 impl Run {
     /// Lines that do not do what they say, as (line, why), in order of lines and as far as is known
     /// at the cursor. Unlike the lines of [`without_effect`](Run::without_effect), they never fail

@@ -125,6 +125,7 @@ impl Counts {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     /// What the run has cost up to the cursor.
     pub fn counts(&self) -> Counts {

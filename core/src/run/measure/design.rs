@@ -16,6 +16,7 @@ use happens_before_sim::design::{
     DataError, Design, Diagnosis, Metric, PartKind, Period, Roster, Setting, Subject,
 };
 
+#[doc(hidden)]
 impl Run {
     /// The design with its settings at the cursor, if the scenario describes one.
     pub fn design(&self) -> Option<Rc<Design>> {

@@ -6,9 +6,8 @@
 use crate::draw::StableHasher;
 use crate::language::{Kind, RunNote, Runs, Scenario, Statement, remove_bug};
 use crate::run::{Run, Stop};
-use crate::scenario as released;
 use crate::world::Plan;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 use core::hash::Hasher;
 use core::ops::Range;
@@ -45,17 +44,16 @@ pub(in crate::run) struct Checksums {
 
 impl Checksums {
     pub(in crate::run) fn new(scenario: &Scenario, plan: &Plan) -> Checksums {
-        // Files store these sums, so they are taken of the lines as the released tree prints them.
         let mut hasher = StableHasher::default();
         for (_, kind) in scenario.lines().filter(|(_, kind)| is_setting(kind)) {
-            hasher.write(released::Kind::from(kind).to_string().as_bytes());
+            hasher.write(kind.pinned_text().as_bytes());
         }
         let similar = hasher.finish() >> (u64::BITS - 2 * HALF_BITS);
         hasher.write_u64(scenario.seed());
         let mut prefixes = alloc::vec![(0, hasher.finish() & HALF_MASK)];
         for at in &plan.at {
             hasher.write_u64(at.time_us);
-            hasher.write(released::Action::from(&at.action).to_string().as_bytes());
+            hasher.write(at.action.pinned_text().as_bytes());
             prefixes.push((at.time_us, hasher.finish() & HALF_MASK));
         }
         Checksums { has_bug: !scenario.bugs().is_empty(), similar, prefixes }
@@ -135,6 +133,7 @@ impl Played {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     /// The `# run:` notes whose pins are missing or out of date, as (line, the note as it should
     /// be). Writing them declares that the captions are true of the scenario as it is now.

@@ -35,6 +35,7 @@ pub struct Beat {
     pub bears_out: String,
 }
 
+#[doc(hidden)]
 impl Run {
     /// The captions that have been shown up to the cursor, and how many the scenario has for this
     /// run.

@@ -51,6 +51,7 @@ impl Run {
     /// run.seek(50_000);
     /// assert_eq!(run.story().pop().expect("a caption").text, "n2 crashes.");
     /// ```
+    #[doc(hidden)]
     pub fn story(&self) -> Vec<Beat> {
         let mut story = self.beats().0;
         story.retain(|beat| beat.line > 0);
@@ -75,6 +76,7 @@ impl Run {
     /// The story for a reader who has no picture. It has the scenario's own captions too, but the
     /// narration goes on between them. Within an instant, a cause comes before its effect. Where a node
     /// repeats itself, the last event of that kind says how many others are left out.
+    #[doc(hidden)]
     pub fn whole_story(&self) -> Vec<Beat> {
         use TraceEventKind::{Answer, Exit, GiveUp, Line};
         let mut story = self.beats().0;
@@ -105,6 +107,7 @@ impl Run {
     }
 
     /// How things stand at the cursor, in a few sentences.
+    #[doc(hidden)]
     pub fn situation(&self) -> String {
         let (text, under) = Roles::new(self, &self.narration_table()).apply(outcome::closing(self));
         format!("{text} {under}").trim_end().into()
@@ -117,6 +120,7 @@ impl Run {
     }
 
     /// Whether the [story](Run::story)'s narrated caption at this time is about a design's damaged data.
+    #[doc(hidden)]
     pub fn narrates_damage_at(&self, time_us: u64) -> bool {
         if self.ended() && time_us == self.now_us {
             return self.diagnose_design(Period::Recent).is_some_and(|it| it.damage.is_some());
@@ -136,6 +140,7 @@ impl Run {
 
     /// What has gone wrong if the check with this plain name is violated, such as "Two leaders
     /// share a term". It has no full stop.
+    #[doc(hidden)]
     pub fn failure_of(&self, check: &str) -> String {
         let declared = self.declaration().checks.iter().find(|known| known.plain == check);
         let written = self.narration_table().failures.into_iter().find(|it| it.0 == check);
@@ -149,6 +154,7 @@ impl Run {
 
     /// The lines of the protocol's [narration](crate::world::Protocol::narration) that cannot be
     /// read and are ignored, as (line, why).
+    #[doc(hidden)]
     pub fn narration_mistakes(&self) -> Vec<(u32, String)> {
         self.narration_table().mistakes
     }

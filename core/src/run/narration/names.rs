@@ -153,6 +153,7 @@ impl Names {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     /// The nodes' names as the picture shows them: those of `# name:` comments, or else their own.
     pub fn display_names(&self) -> Vec<String> {

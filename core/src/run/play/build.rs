@@ -3,7 +3,7 @@
 use crate::declare::{Declaration, Parameter};
 use crate::language::{Diagnostic, Kind, Name, Scenario, Statement, expand, parse};
 use crate::process::{NodeId, Role};
-use crate::protocols::{Profile, Registered};
+use crate::protocols::Registered;
 use crate::view::Status;
 use crate::world::jobs::{Configuration, Designs, Guests};
 use crate::world::{
@@ -12,8 +12,8 @@ use crate::world::{
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-pub(crate) fn profiles(known: &[impl Copy + Into<Profile>]) -> Vec<Profile> {
-    known.iter().map(|&it| it.into()).collect()
+pub(crate) fn declarations(known: &[Registered]) -> Vec<&'static Declaration> {
+    known.iter().map(|it| it.declaration).collect()
 }
 
 /// Replaces the `chaos` line with the faults that it draws.
@@ -28,8 +28,11 @@ pub(crate) fn expand_chaos(scenario: &Scenario, declaration: &Declaration) -> Sc
 }
 
 /// Parses a scenario, and finds its protocol.
-pub(crate) fn read(text: &str, known: &[Profile]) -> Result<(Scenario, Profile), Vec<Diagnostic>> {
-    let scenario = parse(text, known)?;
+pub(crate) fn read(
+    text: &str,
+    known: &[Registered],
+) -> Result<(Scenario, Registered), Vec<Diagnostic>> {
+    let scenario = parse(text, &declarations(known))?;
     let protocol = known.iter().find(|it| it.declaration.name == scenario.protocol());
     Ok((scenario, *protocol.ok_or_else(Vec::new)?))
 }
@@ -40,12 +43,9 @@ pub(crate) fn read(text: &str, known: &[Profile]) -> Result<(Scenario, Profile),
 ///
 /// # Errors
 /// Returns a diagnostic for each mistake in the scenario.
-pub fn world_among(
-    text: &str,
-    known: &[impl Copy + Into<Profile>],
-) -> Result<World, Vec<Diagnostic>> {
-    let (scenario, protocol) = read(text, &profiles(known))?;
-    Ok(world_of(&scenario, &protocol.registered))
+pub fn world_among(text: &str, known: &[Registered]) -> Result<World, Vec<Diagnostic>> {
+    let (scenario, protocol) = read(text, known)?;
+    Ok(world_of(&scenario, &protocol))
 }
 
 /// Explains an unknown protocol in a build whose features select only some.
@@ -94,13 +94,13 @@ pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
             logs.push((id, terms.to_vec()));
         }
     }
-    let mut members = (protocol.cast)(&setup);
+    let mut members = (protocol.members)(&setup);
     if let Some(roster) = roster {
         members.set_design(roster.design().clone());
         kernel.set_roster(roster.into());
     }
     set_up_links(scenario, &mut kernel);
-    members.load(&scenario.into(), &mut kernel);
+    members.load(scenario, &mut kernel);
     for name in scenario.nodes_with_parameters() {
         let Some(id) = find(name) else { continue };
         let parameters = parameters_at(scenario, protocol.declaration, Some(name));

@@ -39,6 +39,7 @@ impl Run {
     /// Plays forward to `until_us`, and stops early if a check is violated. Call it again to
     /// continue. It never goes back, and never passes the scenario's end, where it judges the
     /// remaining expectations.
+    #[doc(hidden)]
     pub fn advance(&mut self, until_us: u64) -> Stop {
         self.play(until_us, true, None)
     }
@@ -98,6 +99,7 @@ impl Run {
 
     /// The limit that stopped [`finish`](Run::finish) before `until_us`, if any. Call it after
     /// `finish`: it blames a limit whenever the cursor is short of that time.
+    #[doc(hidden)]
     pub fn limit_before(&self, until_us: u64) -> Option<Limit> {
         let is_short = self.now_us < until_us || self.world.is_overloaded();
         is_short.then(|| self.limit().unwrap_or(Limit::Steps(STEPS_PER_CALL)))
@@ -220,6 +222,7 @@ impl Run {
     }
 
     /// Like [`step`](Run::step), but it takes no step after `until_us`.
+    #[doc(hidden)]
     pub fn step_until(&mut self, until_us: u64) -> bool {
         let before = self.world.kernel.events;
         self.yielding.has_yielded = false;

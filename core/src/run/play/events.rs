@@ -26,6 +26,7 @@ impl Run {
 
     /// Like [`events`](Run::events), but up to the head. In a long run they end within one segment
     /// of the cursor.
+    #[doc(hidden)]
     pub fn all_events(&self) -> &[TraceEvent] {
         self.trace.kept().since(0)
     }
@@ -33,12 +34,14 @@ impl Run {
     /// The ID of the first of [`events`](Run::events). It is 0 unless the cursor has passed
     /// [`EVENTS_MAX`](crate::run::EVENTS_MAX) events.
     #[inline]
+    #[doc(hidden)]
     pub fn first_event(&self) -> EventId {
         self.trace.kept().first()
     }
 
     /// The number of events from the start of the run to the cursor.
     #[inline]
+    #[doc(hidden)]
     pub fn event_count(&self) -> u32 {
         self.world.kernel.events
     }
@@ -51,12 +54,14 @@ impl Run {
 
     /// All events up to the cursor except messages, timers, disk syncs and the protocol's own
     /// events, with their IDs. This takes no replay.
+    #[doc(hidden)]
     pub fn notable_events(&self) -> impl Iterator<Item = (EventId, TraceEvent)> {
         self.trace.known(0..self.event_count()).filter(|(_, event)| !is_routine(event.what))
     }
 
     /// The events from the start of the run, up to the cursor or to the end of a long run's
     /// opening. If that leaves events out, the second value is the time at which they begin, in µs.
+    #[doc(hidden)]
     pub fn opening_events(&self) -> (&[TraceEvent], Option<u64>) {
         let events = self.trace.opening().until(self.event_count());
         (events, events.last().filter(|_| self.first_event() > 0).map(|last| last.time_us))
@@ -64,6 +69,7 @@ impl Run {
 
     /// Makes a run under load become a [long run](crate::run#long-runs) after this many events instead
     /// of [`EVENTS_MAX`](crate::run::EVENTS_MAX), which saves memory. The run starts again at time 0.
+    #[doc(hidden)]
     pub fn set_long_run_events(&mut self, events: usize) {
         let (scenario, text) = (self.scenario.clone(), core::mem::take(&mut self.text));
         let run = Run::start(text, scenario, self.known.clone(), self.protocol, Trace::new(events));
@@ -71,6 +77,7 @@ impl Run {
     }
 
     /// The protocol's explanation of one of the run's [violations](Run::violations).
+    #[doc(hidden)]
     pub fn explain(&self, violation: &Violation) -> Cause {
         let (members, opening) = (&self.world.members, self.trace.opening());
         if violation.event < opening.end() || !self.trace.is_long() {

@@ -89,6 +89,7 @@ pub struct AppliedAction {
     pub note: String,
 }
 
+#[doc(hidden)]
 impl Run {
     /// The lines that had no effect by the head, as (line number, reason).
     pub fn without_effect(&self) -> Vec<(u32, String)> {
@@ -145,7 +146,7 @@ impl Run {
     pub fn lines(&self) -> Vec<LineView> {
         let mut lines = self.line_views();
         for verdict in self.verdicts() {
-            if verdict.outcome == crate::run::Outcome::Violated && verdict.line > 0 {
+            if verdict.status == crate::run::VerdictStatus::Violated && verdict.line > 0 {
                 lines[verdict.line as usize - 1].violated = true;
             }
         }

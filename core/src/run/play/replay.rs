@@ -10,7 +10,7 @@ impl Run {
     /// Processes that cannot be cloned have none, so they always replay from the start.
     pub(in crate::run) fn world_from(&self, checkpoint: Option<&Checkpoint>) -> World {
         checkpoint.and_then(|checkpoint| checkpoint.world.copy()).unwrap_or_else(|| {
-            let mut world = build::world_of(&self.scenario, &self.protocol.registered);
+            let mut world = build::world_of(&self.scenario, &self.protocol);
             world.kernel.out.clear();
             world
         })

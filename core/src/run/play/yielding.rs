@@ -32,6 +32,7 @@ impl Yielding {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     /// From now on, every call that moves the cursor returns early once guest programs (users' own
     /// code running as nodes) have done some work, even in the middle of a step.

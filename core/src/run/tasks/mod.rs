@@ -49,6 +49,7 @@ impl Assessment {
     }
 }
 
+#[doc(hidden)]
 impl Run {
     /// How this run's scenario differs from the `original` that it was made from.
     ///

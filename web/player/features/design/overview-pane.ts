@@ -7,7 +7,7 @@ import type { TemplateResult } from "lit";
 import type { Outline, PartEntry } from "../../../engine/design.js";
 import type { CatalogueEntry, CheckView } from "../../../engine/interface.js";
 import type { Entry } from "../../controls/menus.js";
-import { STATUS_ICONS, statusOf, statusText } from "../../session/check-status.js";
+import { STATUS_ICONS, statusText } from "../../session/check-status.js";
 import { checkbox, removeButton, section, submenu } from "./fields.js";
 import type { Library } from "./library.js";
 import type { DesignModel } from "./model.js";
@@ -107,7 +107,7 @@ function verdict(check: CheckView | undefined): unknown {
     role="img"
     aria-label=${statusText(check)}
     title=${check.detail || statusText(check)}
-    >${STATUS_ICONS[statusOf(check)]}</span
+    >${STATUS_ICONS[check.status]}</span
   >`;
 }
 

@@ -18,8 +18,8 @@ choices! {
     }
 }
 
-const fn on_by_default(mut switch: Param) -> Param {
-    switch.declared.default = (1, 1);
+const fn on_by_default(mut switch: Parameter) -> Parameter {
+    switch.default = (1, 1);
     switch
 }
 

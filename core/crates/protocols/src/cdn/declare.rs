@@ -8,7 +8,7 @@ use crate::kit::Argument::{Key, Value};
 use crate::kit::Field::{From, Index, Node, To};
 use crate::kit::*;
 
-const fn lifetime(name: &'static str, default_us: u64, about: &'static str) -> Param {
+const fn lifetime(name: &'static str, default_us: u64, about: &'static str) -> Parameter {
     duration(name, default_us, 0..=secs(3_600), Scale::Fixed, about).live()
 }
 

@@ -1,7 +1,7 @@
 //! Hints for random scenarios.
 
 use crate::common::random::*;
-use crate::scenario::ast::{Selector, Timing};
+use crate::language::{Action, Selector, Timing};
 
 pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
     operation_steps: |_| 6,
@@ -39,9 +39,8 @@ fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
 /// Moves a clock repeatedly by steps, slews and drift, keeping its error within `most_us`.
 /// `pause_us` is the approximate time between two moves.
 fn wander(rng: &mut Rng, name: Name, most_us: i64, pause_us: u64, kinds: &mut Vec<Kind>) {
-    use crate::scenario::ast::Action;
     let mut at = |time_us: u64, action| kinds.push(Kind::At { time_us, action });
-    let who = || Selector::Names(alloc::vec![name]);
+    let who = || Selector::of([name]);
     let (mut off_us, mut time_us) = (0, 0);
     for _ in 0..rng.small(40) {
         let to_us = rng.between(0, 2 * most_us as u64) as i64 - most_us;

@@ -1,12 +1,12 @@
 //! Scenario lines for the protocols' random runs.
 
 pub(crate) use crate::draw::Purpose;
+pub(crate) use crate::language::{Kind, Name, Range};
 pub(crate) use crate::rng::Rng;
-pub(crate) use crate::scenario::ast::{Kind, Name, Range};
 pub(crate) use crate::world::{Pace, RandomRuns};
 pub(crate) use alloc::vec::Vec;
 
-use crate::scenario::ast::Value;
+use crate::language::Value;
 use alloc::string::ToString;
 
 pub(crate) fn exactly(us: u64) -> Range {
@@ -14,15 +14,15 @@ pub(crate) fn exactly(us: u64) -> Range {
 }
 
 pub(crate) fn set(name: &str, range: Range) -> Kind {
-    Kind::Set { name: name.to_string(), value: Value::Duration(range) }
+    Kind::Set { node: None, name: name.to_string(), value: Value::Duration(range) }
 }
 
 pub(crate) fn count(name: &str, value: u64) -> Kind {
-    Kind::Set { name: name.to_string(), value: Value::Count(value) }
+    Kind::Set { node: None, name: name.to_string(), value: Value::Count(value) }
 }
 
 pub(crate) fn word(name: &str, word: &str) -> Kind {
-    Kind::Set { name: name.to_string(), value: Value::Word(word.to_string()) }
+    Kind::Set { node: None, name: name.to_string(), value: Value::Word(word.to_string()) }
 }
 
 pub(crate) fn server(number: u64) -> Name {

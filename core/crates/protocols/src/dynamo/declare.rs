@@ -95,8 +95,6 @@ impl From<Rc<Config>> for FullConfig {
 }
 
 impl Settings for FullConfig {
-    const PARAMS: &'static [Param] = Parameters::PARAMS;
-
     fn new(setup: &Setup) -> FullConfig {
         let set = Parameters::new(setup);
         let base = Rc::new(Config {

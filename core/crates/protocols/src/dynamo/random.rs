@@ -1,7 +1,7 @@
 //! Hints for random scenarios.
 
 use crate::common::random::*;
-use crate::scenario::ast::{Action, CommandCall, CommandValue, OperationCall, Selector};
+use crate::language::{Action, CommandCall, CommandValue, OperationCall, Selector};
 
 pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
     operation_steps: |nodes| 3 * nodes.min(4) + 3,

@@ -66,8 +66,6 @@ pub struct Configs {
 }
 
 impl Settings for Configs {
-    const PARAMS: &'static [Param] = Config::PARAMS;
-
     fn new(setup: &Setup) -> Configs {
         Configs { config: Config::new(setup), first_servers: setup.first_servers.clone() }
     }

@@ -68,8 +68,6 @@ config! {
 }
 
 impl Settings for cluster::Config {
-    const PARAMS: &'static [Param] = Parameters::PARAMS;
-
     fn new(setup: &Setup) -> cluster::Config {
         let set = Parameters::new(setup);
         let replication = Config {

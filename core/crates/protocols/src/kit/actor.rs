@@ -57,7 +57,7 @@ pub trait Actor<N: Process>: Sized {
     /// [`commands!`](crate::commands) enum. Each argument is a node's ID or a plain number.
     fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<N>) {}
 
-    /// Takes the new configuration after a scenario has changed a [live](super::Param::live)
+    /// Takes the new configuration after a scenario has changed a [live](super::Parameter::live)
     /// parameter.
     fn reconfigure(&mut self, config: &Rc<N::Config>, cx: &mut Context<N>) {}
 

@@ -70,10 +70,6 @@ macro_rules! hook {
         $crate::hook!(
             @view conclude(check: u8) -> Result<$crate::kit::Judgement, $crate::kit::Finding>, $f
         );
-        $crate::hook!(
-            @view final_judgement(check: u8) -> Result<$crate::kit::Judgement, $crate::kit::Violation>,
-            |view, check| Self::conclude(view, check).map_err(|finding| finding.violation)
-        );
     };
     (examine_loss, $f:expr) => {
         $crate::hook!(@view examine_loss(check: u8) -> $crate::kit::Remains, $f);

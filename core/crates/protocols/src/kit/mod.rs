@@ -230,34 +230,38 @@
 //! (`docs/guides/write-a-protocol.md`) adds a state machine of your own, parameters and a picture.
 
 mod actor;
+#[doc(hidden)]
 pub mod client;
 mod config;
 mod helpers;
 mod hooks;
-pub(crate) mod profile;
 mod rules;
 mod services;
 mod table;
+#[doc(hidden)]
 pub mod unit;
 
 pub use crate::stock_client;
 pub use actor::{Actor, Disk};
 pub use client::{Client, ClientProtocol, ClientReply, RetryPolicy, first_server};
 pub use config::{
-    FirstServers, Param, Sample, Scale, Setting, Settings, choice, client_timeout, client_tries,
-    count, duration, duration_range, ms, secs, switch,
+    FirstServers, choice, client_timeout, client_tries, count, duration, duration_range, ms, secs,
+    switch,
 };
-pub use helpers::{Emit, EventBuilder, Fields, exponential, replay, send_all, server_name};
-pub use profile::Profile;
+#[doc(hidden)]
+pub use config::{Setting, Settings};
+#[doc(hidden)]
+pub use helpers::{Emit, Fields, exponential, send_all, server_name};
+pub use helpers::{EventBuilder, replay};
 pub use rules::{Rules, bug};
 pub use services::Services;
-pub use table::{Declared, Synchrony, command, invariant, operation, state};
+#[doc(hidden)]
+pub use table::Synchrony;
+pub use table::{Declared, command, invariant, operation, state};
 pub use unit::{Done, NoMachine, UnitRequest};
 
 #[doc(hidden)]
-pub use crate::declare::Sign;
-#[doc(hidden)]
-pub use {config::count_live, config::declarations, config::with_live, rules::with_masks};
+pub use {config::count_live, config::with_live, rules::with_masks};
 
 #[doc(inline)]
 pub use crate::{
@@ -269,34 +273,50 @@ pub use crate::{
 pub use crate::check::{
     Checker, Citation, Evidence, Examined, Finding, Findings, Judgement, Remains, Violation,
 };
+#[doc(hidden)]
 pub use crate::chunks::Chunked;
+#[doc(hidden)]
 pub use crate::declare::{
-    AdminCommand, Argument, Bug, CheckInfo, CommandArgument, Conditional, Declaration, EventKind,
-    Family, FaultModel, Field, Given, KEY_VALUE_OPERATIONS, LOG_CELLS, LOST_DISKS, MessageKind,
-    Mode, Names, NodeKind, Operation, Parameter, Promise, REGISTER_CELLS, REGISTER_OPERATIONS,
-    StateKind, Symbol, UntoleratedFault, event, message, untolerated,
+    AdminCommand, Bug, CommandArgument, Conditional, EventKind, FaultModel, Given,
+    KEY_VALUE_OPERATIONS, LOG_CELLS, LOST_DISKS, MessageKind, Promise, REGISTER_CELLS,
+    REGISTER_OPERATIONS, StateKind, UntoleratedFault, untolerated,
+};
+pub use crate::declare::{
+    Argument, CheckInfo, Declaration, Family, Field, Mode, Names, NodeKind, Operation, Parameter,
+    Scale, Symbol, event, message,
 };
 pub use crate::language::Draft;
 pub use crate::language::OperationCall;
 pub use crate::machine::{Machine, Text};
 pub use crate::process::{
-    BootError, Cells, ClientNames, Context, DiskEvent, Effect, EffectOf, Inspection, NodeId,
-    NodeStatus, Process, RequestId, Role, Stored, Wire, WriteId,
+    BootError, Context, DiskEvent, Effect, EffectOf, Inspection, NodeId, NodeStatus, Process,
+    RequestId, Role, Stored, Wire, WriteId,
 };
+#[doc(hidden)]
+pub use crate::process::{Cells, ClientNames};
+#[doc(hidden)]
 pub use crate::quorum::majority;
 pub use crate::rng::Rng;
+#[doc(hidden)]
 pub use crate::view::{Cell, Safety, Votes};
+#[doc(hidden)]
+pub use crate::world::{Cause, Explored, Prerequisite, TraceEventKind};
 pub use crate::world::{
-    Cause, Explored, HangingDisk, Kernel, Prerequisite, Protocol, Question, Reason, Registered,
-    Setup, Situation, TraceEvent, TraceEventKind, WhyNot, WorldView,
+    HangingDisk, Kernel, Protocol, Question, Reason, Registered, Setup, Situation, TraceEvent,
+    WhyNot, WorldView,
 };
 pub use happens_before_sim::diagram::figure;
 pub use happens_before_sim::diagram::{
-    Arrangement, Bar, Bars, Chip, Diagram, Fill, Gauge, Graph, History, KeyRing, Lane, Lanes, Look,
-    Past, Plot, Point, Queue, Queues, RequestTrace, Row, Scatter, ScatterBand, ScatterDot, Span,
-    Table, Waterfall, duration_text, offset_text,
+    Arrangement, Bars, Chip, Diagram, Gauge, Graph, History, KeyRing, Lanes, Look, Past, Plot,
+    Queues, RequestTrace, Scatter, Table, Waterfall,
 };
-pub use happens_before_sim::measure::{Measure, Meter, Observation};
+#[doc(hidden)]
+pub use happens_before_sim::diagram::{
+    Bar, Fill, Lane, Point, Queue, Row, ScatterBand, ScatterDot, Span, duration_text, offset_text,
+};
+#[doc(hidden)]
+pub use happens_before_sim::measure::Measure;
+pub use happens_before_sim::measure::{Meter, Observation};
 
 // What a `no_std` crate would otherwise import in every file.
 #[doc(no_inline)]

@@ -45,8 +45,6 @@ config! {
 }
 
 impl Settings for Config {
-    const PARAMS: &'static [Param] = Parameters::PARAMS;
-
     fn new(setup: &Setup) -> Config {
         let parameters = Parameters::new(setup);
         let raft = raft::Config {

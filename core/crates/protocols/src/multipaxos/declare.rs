@@ -39,8 +39,6 @@ config! {
 }
 
 impl Settings for Config {
-    const PARAMS: &'static [Param] = Parameters::PARAMS;
-
     fn new(setup: &Setup) -> Config {
         let set = Parameters::new(setup);
         Config {

@@ -2,7 +2,7 @@
 
 use super::declare::Admin;
 use crate::common::random::*;
-use crate::scenario::ast::{CommandCall, CommandValue, Selector, Timing};
+use crate::language::{CommandCall, CommandValue, Selector, Timing};
 use alloc::string::ToString;
 
 pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
@@ -74,7 +74,7 @@ fn command(rng: &mut Rng, nodes: u64) -> Option<(Selector, CommandCall)> {
     let whom = if rng.percent(80) {
         Selector::Leader
     } else {
-        Selector::Names(alloc::vec![server(rng.between(1, nodes))])
+        Selector::of([server(rng.between(1, nodes))])
     };
     let one = |rng: &mut Rng| CommandValue::Node(server(rng.between(1, nodes)));
     let (command, arguments) = match rng.between(0, 9) {

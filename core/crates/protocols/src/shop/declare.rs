@@ -8,7 +8,7 @@ use crate::common::traffic::service::{ATTEMPTS_MAX, State};
 use crate::kit::Field::{Index, Node, To};
 use crate::kit::*;
 
-const fn time(name: &'static str, default_us: u64, about: &'static str) -> Param {
+const fn time(name: &'static str, default_us: u64, about: &'static str) -> Parameter {
     duration(name, default_us, 1..=secs(60), Scale::Fixed, about).live()
 }
 

@@ -6,7 +6,7 @@ use crate::kit::Field::{From, Index, Node, Term, To};
 use crate::kit::Synchrony::Asynchronous;
 use crate::kit::*;
 
-pub const HEARTBEAT: Param = duration(
+pub const HEARTBEAT: Parameter = duration(
     "heartbeat",
     ms(75),
     ms(1)..=secs(10),
@@ -14,7 +14,7 @@ pub const HEARTBEAT: Param = duration(
     "The time between a leader's heartbeats.",
 );
 
-pub const ELECTION_TIMEOUT: Param = duration_range(
+pub const ELECTION_TIMEOUT: Parameter = duration_range(
     "election-timeout",
     ms(150)..=ms(300),
     ms(2)..=secs(60),
@@ -23,7 +23,7 @@ pub const ELECTION_TIMEOUT: Param = duration_range(
      the longest one, and both wait twice as long during recovery.",
 );
 
-pub const FINALIZE_WAIT: Param = duration(
+pub const FINALIZE_WAIT: Parameter = duration(
     "finalize-wait",
     ms(50),
     0..=secs(10),
@@ -31,7 +31,7 @@ pub const FINALIZE_WAIT: Param = duration(
     "How long a server waits for a better vote once a majority shares its vote.",
 );
 
-pub const SNAPSHOT_EVERY: Param = count(
+pub const SNAPSHOT_EVERY: Parameter = count(
     "snapshot-every",
     0,
     0..=1_000_000,

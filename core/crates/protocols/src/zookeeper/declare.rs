@@ -51,8 +51,6 @@ pub struct Config {
 }
 
 impl Settings for Config {
-    const PARAMS: &'static [Param] = Parameters::PARAMS;
-
     fn new(setup: &Setup) -> Config {
         let set = Parameters::new(setup);
         let zab = Rc::new(zab::Config {

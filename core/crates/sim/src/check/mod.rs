@@ -13,8 +13,6 @@ mod witness;
 
 pub(crate) use crate::evidence::evidence_among;
 pub use crate::evidence::{Citation, Evidence, Finding, Findings, Violation};
-#[doc(hidden)]
-pub use crate::released::check::*;
 pub use happens_before_consistency::{causal, linear, tallies, transactions};
 pub use judgement::{Examined, Judgement, Remains};
 pub(crate) use linearization::{Linearization, Recorded};
@@ -27,7 +25,6 @@ use crate::chunks::Chunked;
 use crate::kernel::Kernel;
 use crate::process::{EffectOf, NodeId, Process};
 use alloc::string::String;
-use alloc::vec::Vec;
 
 /// Checks a protocol's invariants while it runs.
 ///
@@ -108,7 +105,7 @@ pub trait Checker<P: Process>: Clone {
         kernel: &Kernel,
         found: &mut Findings,
     ) {
-        found.ask_released(|found| self.handled(node, process, effects, kernel, found));
+        let _ = (node, process, effects, kernel, found);
     }
     /// Called after a handler's effects have been carried out. `records` is the node's disk with
     /// the new writes, and `kernel` says how much of it is synced.
@@ -120,30 +117,7 @@ pub trait Checker<P: Process>: Clone {
         kernel: &Kernel,
         found: &mut Findings,
     ) {
-        found.ask_released(|found| self.released(node, records, kernel, found));
-    }
-    /// [`after_handler`](Checker::after_handler) without evidence. Implement one of the two.
-    #[inline]
-    fn handled(
-        &mut self,
-        node: NodeId,
-        process: &P,
-        effects: &[EffectOf<P>],
-        kernel: &Kernel,
-        found: &mut Vec<Violation>,
-    ) {
-        Findings::for_released(found, |it| self.after_handler(node, process, effects, kernel, it));
-    }
-    /// [`after_effects`](Checker::after_effects) without evidence. Implement one of the two.
-    #[inline]
-    fn released(
-        &mut self,
-        node: NodeId,
-        records: &Chunked<P::Record>,
-        kernel: &Kernel,
-        found: &mut Vec<Violation>,
-    ) {
-        Findings::for_released(found, |it| self.after_effects(node, records, kernel, it));
+        let _ = (node, records, kernel, found);
     }
     /// Called when a node has gone down or its disk was wiped. `records` is what is left on the
     /// disk.
@@ -176,8 +150,6 @@ pub trait Checker<P: Process>: Clone {
     fn committed(&self) -> u64 {
         0
     }
-
-    crate::released::former_methods!(Checker);
 }
 
 /// The checker of a protocol that has no invariants of its own.

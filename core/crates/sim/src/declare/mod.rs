@@ -5,11 +5,9 @@ mod events;
 mod guarantees;
 pub(crate) mod name;
 mod operations;
+mod other_names;
 mod parameters;
-mod vocabulary;
 
-#[doc(hidden)]
-pub use crate::released::declare::*;
 pub use appearance::{
     Family, LOG_CELLS, MessageKind, NodeKind, REGISTER_CELLS, StateKind, Symbol, message,
 };
@@ -21,8 +19,8 @@ pub use guarantees::{
 pub use operations::{
     AdminCommand, Argument, CommandArgument, KEY_VALUE_OPERATIONS, Operation, REGISTER_OPERATIONS,
 };
-pub use parameters::{Given, OFF_ON, Parameter, Unit, choice, parameter};
-pub use vocabulary::{Mode, Names, Suffix, Vocabulary};
+pub use other_names::{Mode, Names};
+pub use parameters::{Given, OFF_ON, Parameter, Sample, Scale, Suffix, Unit, choice, parameter};
 
 use name::Name;
 
@@ -53,6 +51,10 @@ use name::Name;
 pub struct Declaration {
     /// The protocol's name in a scenario's `protocol` line.
     pub name: &'static str,
+    /// Its other names. `Registered::of` takes them from `Protocol::NAMES`.
+    #[doc(hidden)]
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub names: Names,
     /// Its name in prose, such as "Raft".
     pub title: &'static str,
     /// Raise it whenever the same scenario starts to give different events.
@@ -129,6 +131,7 @@ impl Declaration {
     pub const fn minimal(name: &'static str, messages: &'static [MessageKind]) -> Declaration {
         Declaration {
             name,
+            names: Names::NONE,
             title: name,
             version: 1,
             source: "",

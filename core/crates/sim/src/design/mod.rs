@@ -15,8 +15,6 @@ mod steps;
 pub(crate) mod tables;
 mod text;
 
-#[doc(hidden)]
-pub use crate::released::design::*;
 pub(crate) use change::Change;
 pub use findings::{DataError, Diagnosis, TimeSpent};
 pub use graph::Call;

@@ -57,7 +57,6 @@ impl Roster {
     /// The ID of the node with this name. A region or a part with several nodes has an ID past
     /// those of the nodes, which only [`covers`](Roster::covers) understands.
     pub(crate) fn id_of(&self, name: &str) -> Option<NodeId> {
-        let name = crate::scenario::convert::placeholder_name(self, name).unwrap_or(name);
         let id = *self.ids.get(self.ids.partition_point(|id| self.entry(*id).0 < name))?;
         (self.entry(id).0 == name).then_some(id)
     }

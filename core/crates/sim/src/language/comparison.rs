@@ -333,11 +333,15 @@ pub(crate) fn of_total(cursor: &mut Cursor, count: usize) -> ParseResult<Option<
 
 #[cfg(test)]
 mod tests {
-    use crate::scenario::{Comparison, is_value};
+    use super::{Comparison, Literal};
 
     #[test]
     fn units_and_quotes_are_evaluated() {
-        let holds = |text, comparison| Comparison::parse(comparison).expect(text).holds_of(text);
+        let holds = |text, comparison: &'static str| {
+            let (operator, operand) = comparison.split_once(' ').expect(comparison);
+            Comparison { operator, operand: Literal::parse(operand) }.holds_of(text)
+        };
+        let is_value = |text: &str, value| Literal::parse(value).text == text;
         assert_eq!(holds("63%", "> 50%"), Some(true));
         assert_eq!(holds("63%", "> 70"), Some(false));
         assert_eq!(holds("63", "> 50%"), None);

@@ -7,11 +7,11 @@ use super::cursor::{Cursor, Dialect, Offer};
 use super::design_lines;
 use super::lex::{Lexed, Token, TokenKind, lex};
 use super::parse::kind;
-use super::protocol_line::{DEFAULT_NODES, default_nodes, resolve, vocabularies};
+use super::protocol_line::{DEFAULT_NODES, default_nodes, resolve_protocol};
 use super::run_note::{RUN_WORDS, word_being_typed};
 use super::tree::{Kind, Name, Range};
 use super::words::{self, ACTIONS, CHAOS, Keyword, LINEARIZABLE, SELECTORS, STATEMENTS};
-use crate::declare::{Declaration, Parameter, Unit, Vocabulary, WORLD_EVENTS};
+use crate::declare::{Declaration, Parameter, Unit, WORLD_EVENTS};
 use crate::design::Design;
 use crate::measure::Measure;
 use crate::values::Span;
@@ -50,12 +50,7 @@ const CARET: &str = "\u{1}";
 /// `text` is the whole scenario, and `prefix` is the current line up to the caret. If `prefix` ends
 /// in a word, the completions replace that word. They are not filtered by what has been typed of
 /// it.
-pub fn completions<'a>(
-    text: &str,
-    prefix: &str,
-    protocols: &[impl Copy + Into<Vocabulary<'a>>],
-) -> Completions {
-    let protocols = &vocabularies(protocols);
+pub fn completions(text: &str, prefix: &str, protocols: &[&Declaration]) -> Completions {
     let context = Context::of(text, protocols);
     let nothing = |from: usize| Completions { from: from as u32, words: Vec::new() };
     let length = prefix.chars().count();
@@ -97,7 +92,7 @@ fn run_words(prefix: &str) -> Option<Completions> {
 
 /// What completion needs to know about the rest of the scenario.
 struct Context<'a> {
-    protocols: &'a [Vocabulary<'a>],
+    protocols: &'a [&'a Declaration],
     declaration: Option<&'a Declaration>,
     nodes: u16,
     clients: Vec<Name>,
@@ -107,7 +102,7 @@ struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
-    fn of(text: &str, protocols: &'a [Vocabulary<'a>]) -> Self {
+    fn of(text: &str, protocols: &'a [&'a Declaration]) -> Self {
         let mut context = Context {
             protocols,
             declaration: None,
@@ -121,8 +116,7 @@ impl<'a> Context<'a> {
         for line in text.lines().filter_map(|line| dialect.kind_of(line)) {
             match line {
                 Kind::Protocol(line) => {
-                    context.declaration =
-                        resolve(&line.name, protocols).map(|(it, _)| it.declaration);
+                    context.declaration = resolve_protocol(&line.name, protocols).map(|(it, _)| it);
                 }
                 Kind::Nodes(count) => nodes = Some(count),
                 Kind::Client { name, .. } => context.clients.push(name),
@@ -186,9 +180,7 @@ impl<'a> Context<'a> {
             }
             Offer::Word(word) => add(word, ""),
             Offer::Words(choices) => choices.iter().for_each(|word| add(word, "")),
-            Offer::Protocol => {
-                self.protocols.iter().for_each(|it| add(it.declaration.name, it.declaration.title))
-            }
+            Offer::Protocol => self.protocols.iter().for_each(|it| add(it.name, it.title)),
             Offer::Chaos => {
                 CHAOS.iter().for_each(|(word, _)| add(word, "A kind of fault."));
                 for word in

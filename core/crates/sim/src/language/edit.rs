@@ -9,7 +9,7 @@ use super::diagnose::Diagnostic;
 use super::lex::{Token, lex};
 use super::tree::*;
 use super::validate::{Context, validate_mention};
-use crate::declare::{Declaration, Vocabulary};
+use crate::declare::Declaration;
 use crate::values::Span;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -92,19 +92,18 @@ fn line_ending(text: &str) -> &'static str {
 /// # Errors
 ///
 /// Returns the syntax error, or all validation errors. They are reported on line 1.
-pub fn parse_action<'a>(
+pub fn parse_action(
     text: &str,
     scenario: &Scenario,
-    protocol: impl Into<Vocabulary<'a>>,
+    declaration: &Declaration,
 ) -> Result<Action, Vec<Diagnostic>> {
-    let protocol @ Vocabulary { declaration, .. } = protocol.into();
     let only_error = |error: Diagnostic| alloc::vec![error];
     let dialect = Dialect::new(declaration.runs_designs());
     let mut cursor = Cursor::new(1, lex(1, text).map_err(only_error)?, dialect);
     let action = action::action(&mut cursor).map_err(only_error)?;
     cursor.finish().map_err(only_error)?;
     let context = Context {
-        protocol: Some(protocol),
+        protocol: Some(declaration),
         nodes: Some(scenario.nodes()),
         clients: (!cursor.in_design()).then(|| scenario.client_names(declaration)),
         design: scenario.roster().map(Checked::new),
@@ -229,7 +228,7 @@ mod tests {
     use super::super::parse;
     use super::super::sample::{RAFT, SCENARIOS};
     use super::*;
-    use crate::scenario::{convert::Convert, random::Random};
+    use crate::language::random::Random;
     use crate::test_seeds::random_seeds;
 
     fn read(text: &str) -> Scenario {
@@ -277,11 +276,11 @@ mod tests {
     fn an_inserted_line_is_all_that_changes() {
         for seed in random_seeds(0..2_000) {
             let mut random = Random(seed);
-            let sample = Scenario::from(&random.scenario());
+            let sample = random.scenario();
             let text = sample.to_string();
             let text = if random.coin() { text.replace('\n', "\r\n") } else { text };
             let time_us = random.below(3_000_000) as u64;
-            let action = Action::lower(&random.action(), None);
+            let action = random.action();
             let (new, line) = insert_action(&text, &sample, time_us, &action);
             let mut statements = sample.statements.clone();
             let kind = Kind::At { time_us, action };

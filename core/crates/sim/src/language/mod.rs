@@ -56,6 +56,7 @@ pub(crate) mod diagnose;
 mod directive;
 mod draft;
 mod edit;
+mod former_checks;
 mod hints;
 mod length;
 pub(crate) mod lex;
@@ -65,11 +66,14 @@ mod module;
 mod network;
 mod parse;
 mod picture_note;
+mod pinned_text;
 mod print;
 mod program;
 mod property;
 mod protocol_line;
 mod quantity;
+#[cfg(test)]
+mod random;
 mod read;
 pub mod reference;
 mod rename;
@@ -98,9 +102,8 @@ pub use chaos::{NEVER_DRAWN, expand};
 #[doc(hidden)]
 pub use comparison::is_same_time;
 pub use comparison::{Comparison, FieldValue, Literal, Total};
-pub(crate) use comparison::{MESSAGES, OPERATOR_CHARS, OPERATORS, counted_messages};
+pub(crate) use comparison::{MESSAGES, OPERATOR_CHARS, OPERATORS};
 pub use complete::{Completion, Completions, completions};
-pub(crate) use cursor::Dialect;
 #[doc(hidden)]
 pub use diagnose::shorten;
 pub use diagnose::{Diagnostic, suggest};
@@ -120,14 +123,12 @@ pub(crate) use picture_note::display_name;
 pub use picture_note::{LABEL_CHARS_MAX, PictureNote, set_figure};
 pub use print::listed;
 pub use program::set_program;
-pub(crate) use protocol_line::DEFAULT_NODES;
 pub use protocol_line::{
     ImpliedSetting, ProtocolLine, resolve_protocol, suggest_protocol, written_protocol,
 };
 pub use quantity::span_us;
 pub use read::ClientLine;
 pub use retime::{remove_line, set_time};
-pub(crate) use run_note::written_run_note;
 pub use run_note::{RUN_WORDS, RunNote, Runs};
 pub use services::counting_parameter;
 pub use switch::{DisabledLine, Switched, switch};

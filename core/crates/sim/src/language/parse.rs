@@ -18,7 +18,7 @@ use super::tree::*;
 use super::unicode::{composed, is_letter_or_digit, point_into_source};
 use super::validate::{self, Line};
 use super::words::{self, ACTIONS, STATEMENTS};
-use crate::declare::Vocabulary;
+use crate::declare::Declaration;
 use alloc::borrow::Cow;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -47,14 +47,7 @@ pub(crate) const CLIENT_INTERVAL_MIN_US: u64 = 1_000;
 /// # Errors
 ///
 /// Returns all errors, sorted by line and column. [`Diagnostic::render`] formats one for printing.
-pub fn parse<'a>(
-    text: &str,
-    protocols: &[impl Copy + Into<Vocabulary<'a>>],
-) -> Result<Scenario, Vec<Diagnostic>> {
-    parse_among(text, &protocol_line::vocabularies(protocols))
-}
-
-fn parse_among(text: &str, protocols: &[Vocabulary]) -> Result<Scenario, Vec<Diagnostic>> {
+pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Diagnostic>> {
     if text.len() > TEXT_BYTES_MAX {
         let message =
             format!("this scenario has {} bytes; the limit is {TEXT_BYTES_MAX}.", text.len());
@@ -85,12 +78,11 @@ fn parse_among(text: &str, protocols: &[Vocabulary]) -> Result<Scenario, Vec<Dia
             Line::unparsed(source)
         }));
     }
-    let protocol = resolve_protocol(&mut lines, protocols);
-    let declaration = protocol.map(|it| it.declaration);
+    let declaration = resolve_protocol(&mut lines, protocols);
     if !errors.is_empty() {
         hints::improve(&mut errors, &sources[..lines.len()], declaration);
     }
-    let design = validate::scenario(&lines, protocol, protocols, &mut errors);
+    let design = validate::scenario(&lines, declaration, protocols, &mut errors);
     if let Some((design, declaration)) = design.zip(declaration) {
         for line in &mut lines {
             line.statement.kind.use_plain_check_name(declaration);
@@ -114,18 +106,18 @@ fn parse_among(text: &str, protocols: &[Vocabulary]) -> Result<Scenario, Vec<Dia
 /// Finds the protocol, and fills in its canonical name and what its line implies.
 fn resolve_protocol<'a>(
     lines: &mut [Line],
-    protocols: &[Vocabulary<'a>],
-) -> Option<Vocabulary<'a>> {
+    protocols: &[&'a Declaration],
+) -> Option<&'a Declaration> {
     let has_nodes = lines.iter().any(|line| matches!(line.statement.kind, Kind::Nodes(_)));
     let line = lines.iter_mut().find_map(|line| match &mut line.statement.kind {
         Kind::Protocol(line) => Some(line),
         _ => None,
     })?;
-    let (protocol, mode) = protocol_line::resolve(&line.name, protocols)?;
-    line.name = protocol.declaration.name.into();
+    let (protocol, mode) = protocol_line::resolve_protocol(&line.name, protocols)?;
+    line.name = protocol.name.into();
     line.mode = mode.map(ImpliedSetting::of);
     if !has_nodes {
-        line.default_nodes = protocol_line::default_nodes(protocol.declaration);
+        line.default_nodes = protocol_line::default_nodes(protocol);
     }
     Some(protocol)
 }
@@ -147,10 +139,10 @@ impl Dialect {
 
     /// The dialect of a scenario that should name one of these protocols. If it does not, a `part`
     /// line shows what was meant.
-    pub(crate) fn among(text: &str, protocols: &[Vocabulary]) -> Dialect {
+    pub(crate) fn among(text: &str, protocols: &[&Declaration]) -> Dialect {
         let name = written_protocol(text);
-        Dialect::new(match name.and_then(|name| protocol_line::resolve(name, protocols)) {
-            Some((protocol, _)) => protocol.declaration.runs_designs(),
+        Dialect::new(match name.and_then(|name| protocol_line::resolve_protocol(name, protocols)) {
+            Some((protocol, _)) => protocol.runs_designs(),
             None => text.lines().any(|line| line.split_whitespace().next() == Some("part")),
         })
     }

@@ -3,7 +3,7 @@
 
 use super::diagnose::{Diagnostic, nearest, suggest};
 use super::lex::{Token, TokenKind, lex};
-use crate::declare::{Declaration, Mode, Vocabulary};
+use crate::declare::{Declaration, Mode};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -74,20 +74,9 @@ pub fn written_protocol(text: &str) -> Option<&str> {
 /// precedence over aliases, so a user's protocol can be called anything.
 pub fn resolve_protocol<'a>(
     name: &str,
-    protocols: &[impl Copy + Into<Vocabulary<'a>>],
-) -> Option<(Vocabulary<'a>, Option<Mode>)> {
-    resolve(name, &vocabularies(protocols))
-}
-
-pub(crate) fn vocabularies<'a>(all: &[impl Copy + Into<Vocabulary<'a>>]) -> Vec<Vocabulary<'a>> {
-    all.iter().map(|&it| it.into()).collect()
-}
-
-pub(crate) fn resolve<'a>(
-    name: &str,
-    protocols: &[Vocabulary<'a>],
-) -> Option<(Vocabulary<'a>, Option<Mode>)> {
-    let named = protocols.iter().find(|it| it.declaration.name == name);
+    protocols: &[&'a Declaration],
+) -> Option<(&'a Declaration, Option<Mode>)> {
+    let named = protocols.iter().find(|it| it.name == name);
     if let Some(&it) =
         named.or_else(|| protocols.iter().find(|it| it.names.aliases.contains(&name)))
     {
@@ -95,33 +84,33 @@ pub(crate) fn resolve<'a>(
     }
     protocols.iter().find_map(|&it| {
         let mode = it.names.mode(name)?;
-        let has_mode = it.declaration.parameters.iter().any(|known| known.name == mode.parameter);
+        let has_mode = it.parameters.iter().any(|known| known.name == mode.parameter);
         has_mode.then_some((it, Some(mode)))
     })
 }
 
 /// The error for a line such as `protocol two phase commit`.
-pub(crate) fn split_name(line: u32, source: &str, protocols: &[Vocabulary]) -> Option<Diagnostic> {
+pub(crate) fn split_name(
+    line: u32,
+    source: &str,
+    protocols: &[&Declaration],
+) -> Option<Diagnostic> {
     let tokens = words_after_keyword(source)?;
     let words: Vec<&str> = tokens.iter().map(|it| it.raw).take_while(|it| *it != "with").collect();
     let joined = words.join("-").to_ascii_lowercase();
-    resolve(&joined, protocols).filter(|_| words.len() > 1)?;
+    resolve_protocol(&joined, protocols).filter(|_| words.len() > 1)?;
     let hint = format!("Did you mean {joined}?");
     Some(Diagnostic::new(line, tokens[0].location, "a protocol's name is a single word.", hint))
 }
 
 /// The hint for an unknown protocol. It suggests the closest names, or else lists all protocols.
-pub fn suggest_protocol<'a>(name: &str, protocols: &[impl Copy + Into<Vocabulary<'a>>]) -> String {
-    suggest_among(name, &vocabularies(protocols))
-}
-
-fn suggest_among(name: &str, protocols: &[Vocabulary]) -> String {
+pub fn suggest_protocol(name: &str, protocols: &[&Declaration]) -> String {
     let name = name.to_ascii_lowercase().replace('_', "-");
-    let canonical: Vec<&str> = protocols.iter().map(|it| it.declaration.name).collect();
+    let canonical: Vec<&str> = protocols.iter().map(|it| it.name).collect();
     let others = protocols.iter().flat_map(|it| it.names.all());
     let all: Vec<&str> = canonical.iter().copied().chain(others).collect();
     let related = protocols.iter().filter(|it| it.names.related.contains(&name.as_str()));
-    let related: Vec<&str> = related.map(|it| it.declaration.name).collect();
+    let related: Vec<&str> = related.map(|it| it.name).collect();
     if !related.is_empty() {
         return format!("Did you mean {}?", related.join(" or "));
     }
@@ -152,20 +141,21 @@ mod tests {
     use super::super::sample::RAFT;
     use super::super::{Value, parse};
     use super::*;
-    use crate::declare::{Unit, choice};
+    use crate::declare::{Names, Unit, choice};
     use alloc::string::ToString;
 
     const COMMIT: Declaration = Declaration {
         name: "commit",
+        names: Names::aliases(&["2pc", "two-phase-commit"]).modes(&[Mode::new(
+            "commit",
+            "variant",
+            "three-phase",
+            &["three-phase-commit", "3pc"],
+        )]),
         nodes: (4, 9),
         parameters: &[choice("variant", Unit::Choice(&["two-phase", "three-phase"]), "")],
         ..RAFT
     };
-
-    fn related(declaration: &'static Declaration, words: &'static [&str]) -> Vocabulary<'static> {
-        let released = Vocabulary::from(declaration);
-        Vocabulary { names: released.names.related(words), ..released }
-    }
 
     #[test]
     fn an_alias_is_the_same_scenario() {
@@ -192,20 +182,22 @@ mod tests {
 
     #[test]
     fn a_shared_last_word_is_not_a_near_miss() {
-        const DYNAMO: Declaration = Declaration { name: "dynamo", ..RAFT };
-        const BACKUP: Declaration = Declaration { name: "primary-backup", ..RAFT };
-        let (dynamo, backup) = (related(&DYNAMO, &[]), related(&BACKUP, &["chain-replication"]));
+        let dynamo =
+            Declaration { name: "dynamo", names: Names::aliases(&["quorum-replication"]), ..RAFT };
+        let names = Names::NONE.related(&["chain-replication"]);
+        let backup = Declaration { name: "primary-backup", names, ..RAFT };
         for (name, hint) in [
             ("chain-replication", "Did you mean primary-backup?"),
             ("lazy-replication", "Choose from: dynamo, primary-backup."),
             ("quorom-replication", "Did you mean quorum-replication?"),
         ] {
-            assert_eq!(suggest_protocol(name, &[dynamo, backup]), hint);
+            assert_eq!(suggest_protocol(name, &[&dynamo, &backup]), hint);
         }
     }
 
     #[test]
     fn a_near_miss_gets_the_closest_name() {
+        let raft = Declaration { names: Names::NONE.related(&["etcd"]), ..RAFT };
         for (name, hint) in [
             ("2PC", "Did you mean 2pc?"),
             ("two_phase_comit", "Did you mean two-phase-commit?"),
@@ -214,10 +206,7 @@ mod tests {
             ("comm", "Did you mean commit?"),
             ("telnet", "Choose from: raft, commit."),
         ] {
-            assert_eq!(
-                suggest_protocol(name, &[related(&RAFT, &["etcd"]), related(&COMMIT, &[])]),
-                hint
-            );
+            assert_eq!(suggest_protocol(name, &[&raft, &COMMIT]), hint);
         }
         let errors = parse("protocol two phase commit", &[&COMMIT]).expect_err("three words");
         assert_eq!(errors[0].hint, "Did you mean two-phase-commit?");

@@ -4,7 +4,7 @@
 use super::tree::*;
 
 /// A node's new name, or `None` for a node that is removed.
-type Renaming<'a> = &'a dyn Fn(Name) -> Option<Name>;
+type Renaming<'a> = &'a dyn Fn(&NodeName) -> Option<NodeName>;
 
 impl Action {
     /// The selector, if this action applies to each selected node. The selectors of a partition or of
@@ -46,12 +46,12 @@ impl Action {
 }
 
 /// The line with its nodes renamed, or `None` if it needs a node that was removed.
-fn renamed(kind: &Kind, to: Renaming) -> Option<Kind> {
+pub(super) fn renamed(kind: &Kind, to: Renaming) -> Option<Kind> {
     let mut kind = kind.clone();
     let is_kept = match &mut kind {
         Kind::Network { link, .. } => link.as_mut().is_none_or(|link| rename_link(link, to)),
         Kind::Client { name, at, .. } => {
-            *at = at.and_then(to);
+            at.take_if(|at| !rename_numbered(at, to));
             rename_numbered(name, to)
         }
         Kind::Log { node, .. } => rename_numbered(node, to),
@@ -98,15 +98,12 @@ fn renamed(kind: &Kind, to: Renaming) -> Option<Kind> {
 
 /// Returns false if the node was removed. The functions below return false if their part of the
 /// line can no longer be kept.
-fn rename_numbered(name: &mut Name, to: Renaming) -> bool {
-    let new = to(*name);
-    *name = new.unwrap_or(*name);
-    new.is_some()
+fn rename(name: &mut NodeName, to: Renaming) -> bool {
+    to(name).map(|new| *name = new).is_some()
 }
 
-fn rename(name: &mut NodeName, to: Renaming) -> bool {
-    let NodeName::Numbered(name) = name else { return true };
-    rename_numbered(name, to)
+fn rename_numbered(name: &mut Name, to: Renaming) -> bool {
+    to(&(*name).into()).map(|new| *name = Name::from(&new)).is_some()
 }
 
 fn rename_link(link: &mut Link, to: Renaming) -> bool {
@@ -120,7 +117,7 @@ fn rename_selector(selector: &mut Selector, to: Renaming) -> bool {
     !names.is_empty()
 }
 
-fn rename_action(action: &mut Action, to: Renaming) -> bool {
+pub(super) fn rename_action(action: &mut Action, to: Renaming) -> bool {
     if let Some(selector) = action.selector_mut() {
         return rename_selector(selector, to);
     }
@@ -133,6 +130,7 @@ fn rename_action(action: &mut Action, to: Renaming) -> bool {
             groups.retain_mut(|group| rename_selector(group, to));
             groups.len() > 1
         }
+        Action::Isolate(nodes) => rename_selector(nodes, to),
         Action::Request(name, _) | Action::Set { node: Some(name), .. } => {
             rename_numbered(name, to)
         }
@@ -173,7 +171,11 @@ impl Scenario {
         self.renamed(&|name| (name != removed).then_some(name))
     }
 
-    fn renamed(&self, to: Renaming) -> Scenario {
+    fn renamed(&self, to: &dyn Fn(Name) -> Option<Name>) -> Scenario {
+        let to = &|name: &NodeName| match name {
+            NodeName::Numbered(name) => to(*name).map(NodeName::Numbered),
+            other => Some(other.clone()),
+        };
         let kept = self.statements.iter().filter_map(|statement| {
             Some(Statement {
                 kind: renamed(&statement.kind, to)?,

@@ -33,11 +33,11 @@ const fn check(plain: &'static str, formal: &'static str) -> CheckInfo {
 }
 
 const fn parameter(name: &'static str, unit: Unit, low: u64, high: u64) -> Parameter {
-    Parameter { name, unit, default: (low, high), range: (1_000, 10_000_000), about: "" }
+    crate::declare::parameter(name, unit, (low, high), (1_000, 10_000_000), "")
 }
 
 const RATE: Parameter =
-    crate::declare::parameter("rate", Unit::Count, (5, 5), (0, 500), "Requests per second.");
+    crate::declare::parameter("rate", Unit::Count, (5, 5), (0, 500), "").per_second();
 const SERVICE_TIME: Parameter = parameter("service-time", Unit::Duration, 5_000, 5_000);
 
 /// Like [`RAFT`], but with two parameters that can change during a run and some that cannot.
@@ -45,8 +45,8 @@ pub static LOADED: Declaration = Declaration {
     parameters: &[
         RATE,
         SERVICE_TIME,
-        Parameter { name: "keys", about: "", ..RATE },
-        Parameter { name: "error-rate", range: (0, 100), about: "A percentage.", ..RATE },
+        Parameter { name: "keys", suffix: None, ..RATE },
+        Parameter { name: "error-rate", range: (0, 100), ..RATE }.percent(),
         choice("control", Unit::Choice(&["locking", "read-committed"]), ""),
     ],
     orders: &[AdminCommand::setting(&RATE), AdminCommand::setting(&SERVICE_TIME)],
@@ -56,6 +56,7 @@ pub static LOADED: Declaration = Declaration {
 /// The names that a Raft scenario can use.
 pub static RAFT: Declaration = Declaration {
     name: "raft",
+    names: crate::declare::Names::NONE,
     title: "Raft",
     version: 1,
     source: "",
@@ -97,14 +98,8 @@ pub static RAFT: Declaration = Declaration {
         parameter("heartbeat", Unit::Duration, 75_000, 75_000),
         parameter("election-timeout", Unit::DurationRange, 150_000, 300_000),
         parameter("client-timeout", Unit::Duration, 500_000, 500_000),
-        Parameter {
-            name: "batch",
-            unit: Unit::Count,
-            default: (64, 64),
-            range: (1, 1_000),
-            about: "",
-        },
-        Parameter { name: "pre-vote", unit: OFF_ON, default: (0, 0), range: (0, 1), about: "" },
+        crate::declare::parameter("batch", Unit::Count, (64, 64), (1, 1_000), ""),
+        choice("pre-vote", OFF_ON, ""),
     ],
     operations: &[
         operation("put", KEY_VALUE),

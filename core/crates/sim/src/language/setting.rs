@@ -126,14 +126,14 @@ fn number_or_duration(cursor: &mut Cursor) -> ParseResult<Value> {
 
 /// Validates a value against its parameter's unit and range.
 pub(crate) fn validate(
-    (parameter, suffix): (&Parameter, Option<Suffix>),
+    parameter: &Parameter,
     written: &Written,
     line: u32,
     location: Location,
 ) -> Option<Diagnostic> {
     let (message, hint) = match (parameter.unit, written) {
         (Unit::Choice(words), _) => choice(parameter.name, words, written),
-        (Unit::Count, _) => count(parameter, suffix, written),
+        (Unit::Count, _) => count(parameter, written),
         (_, Written::Other(_, error)) => return Some(error.clone()),
         _ => duration(parameter, written),
     }?;
@@ -161,20 +161,17 @@ fn choice(name: &str, words: &[&str], written: &Written) -> Option<(String, Stri
     }
 }
 
-fn count(
-    parameter: &Parameter,
-    own: Option<Suffix>,
-    written: &Written,
-) -> Option<(String, String)> {
+fn count(parameter: &Parameter, written: &Written) -> Option<(String, String)> {
     let (name, (min, max)) = (parameter.name, parameter.range);
-    let (expected, unit) = Suffix::describe(own);
+    let (expected, unit) = Suffix::describe(parameter.suffix);
     let range = format!("The range is {min}{unit} to {max}{unit}.");
     let count = match written {
         Written::Plain(Value::Count(count)) => *count,
-        Written::WithSuffix(count, suffix) if own == Some(*suffix) => *count,
+        Written::WithSuffix(count, suffix) if parameter.suffix == Some(*suffix) => *count,
         Written::Other(text, _) => {
             let whole = format!("a whole number from {min}{unit} to {max}{unit}");
-            let hint = match slow_rate(text).filter(|_| own == Some(Suffix::PerSecond)) {
+            let hint = match slow_rate(text).filter(|_| parameter.suffix == Some(Suffix::PerSecond))
+            {
                 Some((count, seconds))
                     if count % seconds == 0 && (min..=max).contains(&(count / seconds)) =>
                 {

@@ -13,7 +13,7 @@ use super::picture_note::PictureNote;
 use super::protocol_line::default_nodes;
 use super::tree::*;
 use super::validate::nodes_in_range;
-use crate::declare::{Declaration, Vocabulary};
+use crate::declare::Declaration;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -56,14 +56,12 @@ pub struct DisabledLine {
 ///
 /// Returns the scenario's errors under `from`, or an error if `to` cannot run with its number of
 /// nodes, or if either protocol runs designs.
-pub fn switch<'a>(
+pub fn switch(
     text: &str,
-    from: impl Into<Vocabulary<'a>>,
-    to: impl Into<Vocabulary<'a>>,
+    from: &Declaration,
+    to: &Declaration,
 ) -> Result<Switched, Vec<Diagnostic>> {
-    let (old, new) = (from.into(), to.into());
-    let (from, to) = (old.declaration, new.declaration);
-    let scenario = parse(text, &[old])?;
+    let scenario = parse(text, &[from])?;
     if from.name == to.name {
         return Ok(Switched { text: text.to_string(), aside: Vec::new() });
     }
@@ -82,16 +80,16 @@ pub fn switch<'a>(
     if !has_nodes && nodes != default_nodes(to) {
         return match nodes_in_range(to, nodes, line, location) {
             Some(error) => Err(alloc::vec![error]),
-            None => switch(&insert_line(text, line + 1, &format!("nodes {nodes}")), old, new),
+            None => switch(&insert_line(text, line + 1, &format!("nodes {nodes}")), from, to),
         };
     }
-    let (switched, other) = switch_lines(text, &scenario, from, new)?;
+    let (switched, other) = switch_lines(text, &scenario, from, to)?;
     if expand(&scenario, from) == expand(&other, to) {
         return Ok(switched);
     }
     let Some(frozen) = freeze_chaos(text, &scenario, from) else { return Ok(switched) };
-    let scenario = parse(&frozen, &[old])?;
-    switch_lines(&frozen, &scenario, from, new).map(|(switched, _)| switched)
+    let scenario = parse(&frozen, &[from])?;
+    switch_lines(&frozen, &scenario, from, to).map(|(switched, _)| switched)
 }
 
 /// A line that is being converted to the new protocol.
@@ -128,9 +126,8 @@ fn switch_lines(
     text: &str,
     scenario: &Scenario,
     from: &Declaration,
-    new: Vocabulary,
+    to: &Declaration,
 ) -> Result<(Switched, Scenario), Vec<Diagnostic>> {
-    let to = new.declaration;
     let mut lines: Vec<Line> = text.split_inclusive('\n').map(|raw| line_of(raw, from)).collect();
     let mut bugs_removed = false;
     for (line, statement) in lines.iter_mut().zip(&scenario.statements) {
@@ -147,7 +144,7 @@ fn switch_lines(
     }
     loop {
         let text: String = lines.iter().map(|line| line.written() + line.ending).collect();
-        match parse(&text, &[new]) {
+        match parse(&text, &[to]) {
             Ok(other) => {
                 // Lines that were already disabled are not reported again.
                 let numbered = (1u32..).zip(lines).filter(|(_, line)| !line.was_disabled());

@@ -1,8 +1,8 @@
 //! Tests of the language as a whole: errors and their positions, round trips, and mutated input.
 
+use super::random::Random;
 use super::sample::{LOADED, RAFT, SCENARIOS};
 use super::*;
-use crate::scenario::{self as released, random::Random};
 use crate::test_seeds::random_seeds;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -61,11 +61,9 @@ fn canonical_forms() {
 }
 
 #[test]
-fn two_thousand_random_scenarios_survive_conversion_print_and_parse() {
+fn two_thousand_random_scenarios_survive_print_and_parse() {
     for seed in random_seeds(0..2_000) {
-        let old_form = Random(seed).scenario();
-        let scenario = Scenario::from(&old_form);
-        assert_eq!(released::Scenario::from(&scenario), old_form, "seed {seed}");
+        let scenario = Random(seed).scenario();
         let text = scenario.to_string();
         match read(&text) {
             Ok(again) => assert_eq!(again, scenario, "seed {seed}\n{text}"),
@@ -86,8 +84,6 @@ fn mutated_scenarios_round_trip_or_give_errors() {
                 accepted += 1;
                 let printed = scenario.to_string();
                 assert_eq!(read(&printed).as_ref(), Ok(&scenario), "seed {seed}\n{text:?}");
-                let converted = Scenario::from(&released::Scenario::from(&scenario));
-                assert_eq!(converted, scenario, "seed {seed}\n{text:?}");
                 let reseeded = read(&set_seed(&text, &scenario, 7)).map(|s| s.seed());
                 assert_eq!(reseeded, Ok(7), "seed {seed}\n{text:?}");
                 let (with_heal, _) = insert_action(&text, &scenario, 1, &Action::Heal(None));

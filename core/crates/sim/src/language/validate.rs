@@ -6,10 +6,10 @@ use super::comparison::MESSAGES;
 use super::cursor::Mention;
 use super::design_lines::{self as design, Checked};
 use super::diagnose::{Diagnostic, Location, nearest, suggest};
-use super::protocol_line::{DEFAULT_NODES, default_nodes, resolve, suggest_protocol};
+use super::protocol_line::{DEFAULT_NODES, default_nodes, resolve_protocol, suggest_protocol};
 use super::tree::*;
 use super::words::{self, LINEARIZABLE, TRAITOR};
-use crate::declare::{Argument, CommandArgument, Declaration, NodeKind, Vocabulary, WORLD_EVENTS};
+use crate::declare::{Argument, CommandArgument, Declaration, NodeKind, WORLD_EVENTS};
 use crate::measure::Measure;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -46,7 +46,7 @@ impl Line {
 
 /// What mentions are validated against. Validation that needs a field is skipped if it is `None`.
 pub(crate) struct Context<'a> {
-    pub protocol: Option<Vocabulary<'a>>,
+    pub protocol: Option<&'a Declaration>,
     pub nodes: Option<u16>,
     pub clients: Option<Vec<NodeName>>,
     pub services: Vec<NodeName>,
@@ -57,11 +57,10 @@ pub(crate) struct Context<'a> {
 /// one.
 pub(crate) fn scenario(
     lines: &[Line],
-    protocol: Option<Vocabulary>,
-    protocols: &[Vocabulary],
+    declaration: Option<&Declaration>,
+    protocols: &[&Declaration],
     errors: &mut Vec<Diagnostic>,
 ) -> Option<Checked> {
-    let declaration = protocol.map(|it| it.declaration);
     let syntax_errors = errors.len();
     validate_unique_settings(lines, errors);
     let is_design = declaration.is_some_and(Declaration::runs_designs);
@@ -73,7 +72,7 @@ pub(crate) fn scenario(
     if !has_protocol && !has_syntax_error("protocol") {
         let location = Location { column: 1, length: 1 };
         let hint = match protocols {
-            [only] => format!("Add a line: protocol {}.", only.declaration.name),
+            [only] => format!("Add a line: protocol {}.", only.name),
             _ => format!("Add a line: protocol NAME. {}", suggest_protocol("", protocols)),
         };
         errors.push(Diagnostic::new(1, location, "this scenario does not name a protocol.", hint));
@@ -93,7 +92,7 @@ pub(crate) fn scenario(
     });
     let clients = clients.chain(generated).map(NodeName::from);
     let context = Context {
-        protocol,
+        protocol: declaration,
         design,
         nodes: if has_syntax_error("nodes") { None } else { Some(nodes) },
         clients: if has_syntax_error("client") { None } else { Some(clients.collect()) },
@@ -107,7 +106,7 @@ pub(crate) fn scenario(
         errors.extend(declaration.and_then(|it| super::program::validate(it, number, line)));
         for (location, mention) in &line.mentions {
             let found = match mention {
-                Mention::Protocol(name) if resolve(name, protocols).is_none() => {
+                Mention::Protocol(name) if resolve_protocol(name, protocols).is_none() => {
                     let message = format!("unknown protocol “{name}”.");
                     Some(Diagnostic::new(
                         number,
@@ -225,7 +224,7 @@ pub(crate) fn validate_mention(
     line: u32,
     location: Location,
 ) -> Option<Diagnostic> {
-    let Vocabulary { declaration, suffix_of, .. } = context.protocol?;
+    let declaration = context.protocol?;
     match mention {
         Mention::Node(name) | Mention::Server(name) | Mention::Client(name) => {
             validate_node(mention, name, context, line, location)
@@ -261,7 +260,7 @@ pub(crate) fn validate_mention(
         }
         Mention::Setting(name, value) => {
             let parameter = declaration.parameters.iter().find(|p| p.name == name)?;
-            super::setting::validate((parameter, suffix_of(parameter)), value, line, location)
+            super::setting::validate(parameter, value, line, location)
         }
         Mention::Event(name) => {
             let events = declaration.events.iter().chain(WORLD_EVENTS);
@@ -330,7 +329,7 @@ fn validate_node(
 ) -> Option<Diagnostic> {
     let (Some(nodes), Some(clients)) = (context.nodes, &context.clients) else { return None };
     // Only the declaration says which letter the servers have.
-    let declaration = context.protocol?.declaration;
+    let declaration = context.protocol?;
     let (first, last) = (declaration.server(0), declaration.server(nodes.saturating_sub(1)));
     let servers = if nodes == 1 { first.to_string() } else { format!("{first} to {last}") };
     let numbered = name.numbered();

@@ -166,8 +166,7 @@ pub fn check_index(declaration: &Declaration, name: &str) -> Option<usize> {
             || name == LINEARIZABLE && check.kind() == crate::declare::CheckKind::Linearizability
     };
     let is_former = |check: &CheckInfo| {
-        crate::scenario::former_checks::current(name)
-            .any(|current| check_words(check.plain) == current)
+        super::former_checks::current(name).any(|current| check_words(check.plain) == current)
     };
     let checks = declaration.checks;
     let formal = || checks.iter().position(|check| check_words(check.formal) == name);

@@ -11,7 +11,6 @@ mod inspection;
 mod io;
 mod recovery;
 
-pub use crate::released::process::*;
 pub use client_names::ClientNames;
 pub use context::Context;
 pub use effect::{Effect, EffectOf, Mark};
@@ -277,6 +276,4 @@ pub trait Process: Sized + 'static {
         let _ = later;
         0
     }
-
-    crate::released::former_methods!(Process);
 }

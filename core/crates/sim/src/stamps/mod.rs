@@ -24,8 +24,6 @@
 
 mod relation;
 
-#[doc(hidden)]
-pub use crate::released::stamps::*;
 pub use relation::{Hop, Relation};
 
 use crate::clocks::{Hlc, Lamport, VectorClock};

@@ -1,6 +1,7 @@
 //! The names by which a scenario refers to nodes.
 
 use crate::declare::{NodeKind, name::Name};
+use crate::draw::mix;
 use alloc::sync::Arc;
 use core::fmt::{self, Display};
 
@@ -58,10 +59,55 @@ impl NodeName {
     }
 }
 
+impl Name {
+    /// The 33 bits from which a design's part, region or instance gets its key. Like `n3`, they stay
+    /// the same when other nodes are added or removed, and so do the node's random numbers.
+    pub(crate) fn hash_of_part(part: &str) -> u64 {
+        let hash = part.bytes().fold(1, |hash, byte| mix(hash ^ u64::from(byte))) % (1 << 33);
+        // The key's number is the lowest 16 bits, and 0 would make it a wildcard.
+        hash | u64::from(hash as u16 == 0)
+    }
+}
+
+/// The node's key.
+impl From<&NodeName> for Name {
+    fn from(name: &NodeName) -> Name {
+        /// The first character of the two private-use planes, which hold 17 bits.
+        const PRIVATE_USE: u32 = 0xf_0000;
+        match name {
+            NodeName::Numbered(name) => *name,
+            NodeName::Every(prefix) => Name { prefix: *prefix, number: 0 },
+            NodeName::Service(name) => {
+                let service = NodeKind::NAMED_SERVICES.iter().find(|it| it.name == *name);
+                Name { prefix: service.map_or(char::MAX, |it| it.prefix), number: 1 }
+            }
+            NodeName::Part(part) => {
+                let hash = Name::hash_of_part(part);
+                let prefix = char::from_u32(PRIVATE_USE + (hash >> u16::BITS) as u32);
+                Name { prefix: prefix.unwrap_or(char::MAX), number: hash as u16 }
+            }
+        }
+    }
+}
+
+/// What a key stands for outside a design. In a design, ask `Kernel::node_name`.
+impl From<Name> for NodeName {
+    fn from(name: Name) -> NodeName {
+        match NodeKind::NAMED_SERVICES.iter().find(|it| it.prefix == name.prefix) {
+            Some(service) => NodeName::Service(service.name),
+            None if name.number == 0 && name.prefix != 'n' => NodeName::Every(name.prefix),
+            None => NodeName::Numbered(name),
+        }
+    }
+}
+
 impl Display for NodeName {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         match self {
-            NodeName::Numbered(Name { prefix, number }) => write!(f, "{prefix}{number}"),
+            NodeName::Numbered(Name { prefix, number }) => {
+                debug_assert!(prefix.is_ascii(), "TEMPORARY: a key is shown");
+                write!(f, "{prefix}{number}")
+            }
             NodeName::Every(prefix) => write!(f, "{prefix}*"),
             NodeName::Service(name) => f.write_str(name),
             NodeName::Part(name) => f.write_str(name),

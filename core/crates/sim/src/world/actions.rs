@@ -19,7 +19,6 @@ use crate::language::{Action, CommandCall, CommandValue, DiskFault, Selector};
 use crate::process::NodeId;
 use crate::quorum::majority;
 use crate::view::Status;
-use crate::world::jobs::{Configuration, Explanations, Operations, Pictures};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 

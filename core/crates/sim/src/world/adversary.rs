@@ -10,7 +10,6 @@
 use super::actions::Skipped;
 use super::{NONE, Node, Skip, TraceEvent, TraceEventKind, World};
 use crate::language::Adversary;
-use crate::world::jobs::Checks;
 
 /// The time between two attempts to deliver a message that is held back.
 const RETRY_INTERVAL_US: u64 = 1_000;

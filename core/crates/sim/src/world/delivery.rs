@@ -4,7 +4,6 @@ use super::{Flight, INBOX_MAX, Input, Loss, NONE, Pending, TraceEvent, TraceEven
 use crate::language::Adversary;
 use crate::process::NodeId;
 use crate::view::Status;
-use crate::world::jobs::{Operations, Stepping};
 
 /// Release 0.1.0 lost the messages beyond this many in an inbox. They enter the digest as they did
 /// then, so that a run in which the node never reads them keeps its digest.

@@ -7,7 +7,6 @@ use crate::language::{Action, Selector};
 use crate::process::NodeId;
 use crate::rng::Rng;
 use crate::view::Status;
-use crate::world::jobs::{Configuration, Operations};
 use alloc::vec::Vec;
 
 impl World {

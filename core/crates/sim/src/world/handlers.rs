@@ -4,7 +4,6 @@ use super::{INBOX_MAX, Input, Limit, NONE, Pending, TraceEventKind, World};
 use crate::kernel::ANY_GENERATION;
 use crate::process::{NodeId, NodeStatus};
 use crate::view::Status;
-use crate::world::jobs::Stepping;
 
 impl World {
     /// Gives a node an input, which it handles now or as soon as it can.

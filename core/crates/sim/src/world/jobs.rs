@@ -1,25 +1,14 @@
 //! What the simulator asks of a run's processes, in one trait for each job. No protocol's types
 //! appear here, so everything that calls these traits is compiled once.
 //!
-//! [`Processes`](super::Processes) implements them for any protocol, and so does
-//! [`World::members`]. Import the trait whose job you need:
-//!
-//! ```
-//! use happens_before_sim::world::{World, jobs::Operations};
-//!
-//! fn answered(world: &World) -> usize {
-//!     world.members.history().iter().filter(|it| it.returned_us.is_some()).count()
-//! }
-//! ```
+//! [`Processes`] implements them for any protocol, and [`Members`] is their sum.
 //!
 //! A message in flight is known by its *payload*, a handle to its content. A timer is known by its
 //! *slot* among the timers of its node.
 
-#[cfg(doc)]
-use super::Protocol;
 use super::{
-    Cause, EventId, Input, Kernel, Members, Operation, Question, Reason, Setup, Situation,
-    TraceEvent, WhyNot, World,
+    Cause, EventId, Input, Kernel, Operation, Processes, Protocol, Question, Reason, Setup,
+    Situation, TraceEvent, WhyNot, World,
 };
 #[cfg(doc)]
 use crate::check::Checker;
@@ -28,16 +17,31 @@ use crate::chunks::Chunked;
 use crate::declare::Declaration;
 use crate::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
-use crate::language::OperationCall;
+use crate::language::{OperationCall, Scenario};
 use crate::machine::{OperationData, Text};
 use crate::measure::Meter;
 use crate::process::{BootError, Cells, Inspection, NodeId, NodeStatus};
-use crate::scenario::Scenario;
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::any::Any;
+
+/// The processes of a run of any protocol, with all their jobs.
+pub trait Members:
+    Stepping
+    + Checkpoints
+    + Configuration
+    + Designs
+    + Operations
+    + Checks
+    + Pictures
+    + Explanations
+    + Guests
+{
+}
+
+impl<P: Protocol> Members for Processes<P> {}
 
 /// Starts and stops processes, runs their handlers and carries out their effects.
 pub trait Stepping {
@@ -75,7 +79,7 @@ pub trait Stepping {
 pub trait Checkpoints {
     /// An independent copy, or `None` if the processes cannot be cloned.
     fn copy(&self) -> Option<Box<dyn Members>>;
-    /// The concrete [`Processes`](super::Processes), for downcasting.
+    /// The concrete [`Processes`], for downcasting.
     fn as_any(&self) -> &dyn Any;
     /// Shares storage with an earlier state of the same run wherever both hold equal data.
     fn share_with(&mut self, earlier: &dyn Members);
@@ -119,9 +123,7 @@ pub trait Designs {
     /// See [`Protocol::diagnose_design`].
     fn diagnose_design(&self, world: &World, now_us: u64, period: Period) -> Option<Diagnosis>;
     /// See [`Protocol::data_errors`].
-    fn data_errors(&self, _world: &World, _now_us: u64, _is_over: bool) -> Vec<Rc<DataError>> {
-        Vec::new()
-    }
+    fn data_errors(&self, world: &World, now_us: u64, is_over: bool) -> Vec<Rc<DataError>>;
 }
 
 /// Starts the clients' operations, and keeps their history.
@@ -152,10 +154,7 @@ pub trait Operations {
     fn is_abridged(&self, index: usize) -> bool;
     /// The kind, key and values of the operation at this index of the history. It has no outcome if
     /// its answer [has been dropped](Operations::is_abridged).
-    fn operation_data(&self, index: usize) -> Option<OperationData> {
-        let _ = index;
-        None
-    }
+    fn operation_data(&self, index: usize) -> Option<OperationData>;
 }
 
 /// Reports what the checks have found. A `check` is an index into the declaration's checks.
@@ -172,28 +171,13 @@ pub trait Checks {
     fn undecided(&self, check: u8) -> Option<String>;
     /// See [`Protocol::judgement`].
     fn judgement(&self, world: &World, check: u8, now_us: u64) -> Judgement;
-    /// See [`Protocol::final_judgement`].
-    ///
-    /// # Errors
-    /// A violation of the check.
-    fn final_judgement(
-        &self,
-        world: &World,
-        check: u8,
-        now_us: u64,
-    ) -> Result<Judgement, Violation>;
     /// See [`Protocol::conclude`].
     ///
     /// # Errors
     /// A violation of the check, with its evidence.
-    fn conclude(&self, world: &World, check: u8, now_us: u64) -> Result<Judgement, Finding> {
-        self.final_judgement(world, check, now_us).map_err(Finding::from)
-    }
+    fn conclude(&self, world: &World, check: u8, now_us: u64) -> Result<Judgement, Finding>;
     /// See [`Protocol::examine_loss`].
-    fn examine_loss(&self, world: &World, check: u8, now_us: u64) -> Remains {
-        let _ = (world, check, now_us);
-        Remains::NotExamined
-    }
+    fn examine_loss(&self, world: &World, check: u8, now_us: u64) -> Remains;
 }
 
 /// Describes nodes and messages for pictures. A node that is down has no process to describe.
@@ -206,9 +190,7 @@ pub trait Pictures {
     fn summary(&self, node: NodeId) -> Option<NodeInspection>;
     /// See [`Process::stored_value`](crate::process::Process::stored_value). A node that is down has
     /// none.
-    fn stored_value(&self, node: NodeId, key: &str) -> Option<Text> {
-        self.inspect(node)?.value_of(key)
-    }
+    fn stored_value(&self, node: NodeId, key: &str) -> Option<Text>;
     /// The last `count` entries of the node's log.
     fn cells(&self, node: NodeId, count: usize) -> Option<Cells>;
     /// The last `count` entries of the log that a node would recover from its disk now.
@@ -239,9 +221,7 @@ pub trait Explanations {
     /// See [`Protocol::explain`].
     fn explain(&self, violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause;
     /// Makes [`explain`](Explanations::explain) give this cause for the violation of a check.
-    fn set_cause(&mut self, check: u8, cause: Cause) {
-        let _ = (check, cause);
-    }
+    fn set_cause(&mut self, check: u8, cause: Cause);
     /// See [`Protocol::why_not`].
     fn why_not(&self, kernel: &Kernel, trace: &[TraceEvent], question: Question) -> Vec<Reason>;
     /// See [`Protocol::waits`].
@@ -249,10 +229,7 @@ pub trait Explanations {
     /// See [`Protocol::narration`].
     fn narration(&self) -> &'static str;
     /// See [`Protocol::situation`]. `now_us` may be later than the world's last step.
-    fn situation(&self, world: &World, now_us: u64) -> Option<Situation> {
-        let _ = (world, now_us);
-        None
-    }
+    fn situation(&self, world: &World, now_us: u64) -> Option<Situation>;
     /// See [`Protocol::can_commit`]. It is true of a leader that is down.
     fn can_commit(&self, leader: NodeId, servers: u16, reached: &[NodeId]) -> bool;
     /// See [`Protocol::suffices`].

@@ -4,7 +4,6 @@
 //! check holds on the checker's word alone: see [`Protocol::examine_loss`](super::Protocol).
 
 use super::World;
-use super::jobs::{Checks, Configuration};
 use crate::check::{Finding, Judgement, Remains};
 use crate::declare::{CheckKind, Unit};
 use crate::process::NodeId;

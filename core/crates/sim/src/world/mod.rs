@@ -26,6 +26,7 @@ mod processes;
 mod protocol;
 mod random_runs;
 mod reasons;
+mod registered;
 mod settings;
 mod situation;
 mod step;
@@ -43,35 +44,29 @@ pub use crate::kernel::{
     TimerSlot, WALL_START_US, WallClock,
 };
 pub use crate::operation::Operation;
-pub use crate::released::members::Members;
-#[doc(hidden)]
-pub use crate::released::world::*;
-#[doc(hidden)]
-pub use crate::scenario::script::{Script, WhenLine, find};
 #[doc(hidden)]
 pub use crate::trace::{DISK_WORDS, LINK_SETTING_WORDS};
 pub use crate::trace::{
     EventId, LineClass, Loss, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, link_setting_code,
 };
 pub use explored::{CommandOf, ConfigOf, Ends, Explored, MessageOf, ProcessOf, RecordOf, TimerOf};
-pub use jobs::{HistoryStatus, NodeInspection};
+pub use jobs::{HistoryStatus, Members, NodeInspection};
 pub use location::{Location, Transit};
 pub use no_reply::NoReply;
 pub use plan::{MessageFault, Plan, TimedAction, Trigger, Workload, raised_by};
 pub use prerequisite::Prerequisite;
 pub use processes::{ANSWER_BYTES_MAX, Activity, Guard, NodeSnapshot, Processes};
-pub use protocol::{MachineOf, Protocol, Registered, Setup, role_at};
+pub use protocol::{MachineOf, Protocol, Setup, role_at};
 pub use random_runs::{HangingDisk, Pace, RandomRuns};
 pub use reasons::{Question, Reason, WhyNot};
+pub use registered::Registered;
 pub use situation::Situation;
 pub use view::{Exchange, WorldView};
 
 use crate::check::{Evidence, Violation};
 use crate::language::Action;
 use crate::process::{NodeId, NodeStatus};
-use crate::scenario::script::ReleasedForms;
 use crate::view::Status;
-use crate::world::jobs::{Checkpoints, Operations, Stepping};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -87,7 +82,6 @@ pub struct World {
     /// The processes. The traits in [`jobs`] have their methods.
     pub members: Box<dyn Members>,
     plan: Rc<Plan>,
-    pub(crate) released: ReleasedForms,
     /// The links as they were before any line changed them.
     initial_links: model::InitialLinks,
     /// The index of the next `at` line.
@@ -138,7 +132,6 @@ impl World {
             kernel,
             initial_links,
             members,
-            released: ReleasedForms::default(),
             next_line: 0,
             fired: alloc::vec![false; plan.when.len()],
             traced_statuses: alloc::vec![(None, Status::Down); nodes],
@@ -187,7 +180,6 @@ impl World {
             kernel: self.kernel.clone(),
             members: self.members.copy()?,
             plan: self.plan.clone(),
-            released: ReleasedForms::default(),
             initial_links: self.initial_links.clone(),
             next_line: self.next_line,
             fired: self.fired.clone(),
@@ -236,7 +228,6 @@ impl World {
     pub fn set_plan(&mut self, plan: Rc<Plan>) {
         self.fired.resize(plan.when.len(), false);
         self.plan = plan;
-        self.released.script.take();
         let by_action = |fate: &PlannedFate| fate.line.0 != LineClass::Fate as u8;
         let planned_later: Vec<_> = self.kernel.fates.drain(..).filter(by_action).collect();
         self.plan_fates();
@@ -252,7 +243,6 @@ impl World {
         let lines = &mut Rc::make_mut(&mut self.plan).at;
         let place = lines.partition_point(|line| line.time_us <= time_us);
         lines.insert(place, TimedAction { time_us, action, line: 0 });
-        self.released.script.take();
     }
 
     /// The scenario's lines.

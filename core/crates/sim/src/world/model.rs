@@ -16,7 +16,6 @@ use crate::language::{Action, DiskFault, Failures};
 use crate::measure::Meter;
 use crate::process::NodeId;
 use crate::view::Status;
-use crate::world::jobs::{Explanations, Operations, Pictures};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;

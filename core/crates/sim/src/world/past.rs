@@ -2,7 +2,6 @@
 //! partitions.
 
 use super::World;
-use super::jobs::Pictures;
 use crate::diagram::figure::{EndedMessage, Note};
 use crate::diagram::history::ITEMS_MAX;
 use crate::diagram::{Arrow, Chip, Diagram, History, Lanes, Panel, Past};

@@ -1,22 +1,20 @@
 //! The [`Protocol`] trait, which describes a protocol to the simulator, and the types in its
 //! methods.
 
-use super::processes::{Activity, Processes};
+use super::processes::Activity;
 use super::random_runs::{HangingDisk, RandomRuns};
-use super::{Cause, Members, Question, Reason, Situation, WhyNot, WorldView};
+use super::{Cause, Question, Reason, Situation, WhyNot, WorldView};
 use crate::check::{Checker, Finding, Judgement, Remains, Violation};
 use crate::declare::{Declaration, Names};
 use crate::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::kernel::Kernel;
-use crate::language::{Draft, OperationCall};
+use crate::language::{Draft, OperationCall, Scenario};
 use crate::machine::Machine;
 use crate::process::{Cells, NodeId, Process, Role};
 use crate::quorum::majority;
 use crate::rng::Rng;
-use crate::scenario::Scenario;
 use crate::trace::TraceEvent;
-use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -187,7 +185,7 @@ pub trait Protocol: 'static {
 
     // Scenarios
 
-    /// The protocol's aliases and modes. They count where it is listed by the kit's `Profile`.
+    /// The protocol's aliases and modes.
     const NAMES: Names = Names::NONE;
 
     /// The records of a disk whose log starts with entries of these terms, for a line such as
@@ -269,17 +267,6 @@ pub trait Protocol: 'static {
     /// A violation of this check, which is recorded at the end's time. It must be one that no
     /// continuation of the run could undo; anything else is [`Judgement::TooEarly`].
     fn conclude(view: &WorldView<'_, Self>, check: u8) -> Result<Judgement, Finding>
-    where
-        Self: Sized,
-    {
-        Self::final_judgement(view, check).map_err(Finding::from)
-    }
-
-    /// [`conclude`](Self::conclude) without evidence. Implement one of the two.
-    ///
-    /// # Errors
-    /// A violation of this check.
-    fn final_judgement(view: &WorldView<'_, Self>, check: u8) -> Result<Judgement, Violation>
     where
         Self: Sized,
     {
@@ -565,28 +552,6 @@ pub trait Protocol: 'static {
     fn body(message: &<Self::Process as Process>::Message) -> Option<Rc<str>> {
         let _ = message;
         None
-    }
-
-    crate::released::former_methods!(Protocol);
-}
-
-/// A [`Protocol`] with its types erased, so that different protocols fit in one list. `Run::among`
-/// takes such a list and picks the protocol that a scenario names.
-#[derive(Clone, Copy)]
-pub struct Registered {
-    /// The protocol's declaration.
-    pub declaration: &'static Declaration,
-    /// Creates the protocol's nodes for one run. None of them has booted yet.
-    pub cast: fn(&Setup) -> Box<dyn Members>,
-}
-
-impl Registered {
-    /// The entry for the protocol `P`.
-    pub const fn of<P: Protocol<Process: Clone>>() -> Registered {
-        Registered {
-            declaration: P::DECLARATION,
-            cast: |setup| Box::new(Processes::<P>::new(setup)),
-        }
     }
 }
 

@@ -1,8 +1,8 @@
 //! Hints for a protocol that wants more thorough random scenarios than the generic ones: faults
 //! aimed at single messages, and crashes triggered by its events.
 
+use crate::language::{CommandCall, Kind, Range, Selector};
 use crate::rng::Rng;
-use crate::scenario::ast::{CommandCall, Kind, Range, Selector};
 use alloc::vec::Vec;
 
 /// How to generate random scenarios for one protocol. Build it with `..RandomRuns::DEFAULT`,

@@ -1,14 +1,12 @@
 //! The parameters' values, which a scenario may change during a run.
 
 use super::actions::{LineId, Skipped};
-use super::jobs::Designs;
 use super::{Input, LineClass, Setup, Skip, World};
 use crate::design::Design;
 use crate::language::design_lines::Assignment;
 use crate::language::{Name, Value};
 use crate::process::NodeId;
 use crate::view::Status;
-use crate::world::jobs::Configuration;
 use alloc::rc::Rc;
 use alloc::string::ToString;
 use alloc::vec::Vec;

@@ -1,6 +1,5 @@
 //! The main loop: picks the next line or queue entry, and records violations after each step.
 
-use super::jobs::Explanations;
 use super::{Input, LineClass, NO_NODE, NONE, Pending, TraceEventKind, World, take_first};
 use crate::check::Finding;
 use crate::kernel::Queued;

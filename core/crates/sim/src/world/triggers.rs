@@ -2,7 +2,6 @@
 
 use super::{Limit, LineClass, NO_NODE, Raised, TraceEventKind, World, take_first};
 use crate::language::Action;
-use crate::world::jobs::Stepping;
 
 /// A run stops when `when` lines act more often than this at one instant, as in an endless chain.
 const TRIGGERS_PER_INSTANT_MAX: u32 = 1_000;

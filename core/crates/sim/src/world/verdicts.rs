@@ -6,7 +6,6 @@
 use super::World;
 use crate::check::{Finding, Judgement};
 use crate::declare::CheckKind;
-use crate::world::jobs::{Checks, Configuration};
 use alloc::format;
 use alloc::vec::Vec;
 
@@ -89,7 +88,7 @@ impl World {
     pub(super) fn conclude(&mut self) -> Option<u64> {
         if self.ending.judgements.is_empty() {
             for check in 0..self.members.declaration().checks.len() as u8 {
-                let judgement = self.final_judgement(check).unwrap_or_else(|finding| {
+                let judgement = self.conclude_check(check).unwrap_or_else(|finding| {
                     self.ending.found.push(finding);
                     Judgement::Unreported
                 });
@@ -103,7 +102,7 @@ impl World {
         Some(self.ending.end_us)
     }
 
-    fn final_judgement(&mut self, check: u8) -> Result<Judgement, Finding> {
+    fn conclude_check(&mut self, check: u8) -> Result<Judgement, Finding> {
         if self.violations.iter().any(|violation| violation.check == check) {
             return Ok(Judgement::Unreported);
         }

@@ -7,7 +7,7 @@ use crate::design::answers::source::{Role, Source};
 use crate::design::edit::{counterparts, retargeted, with_names};
 use crate::design::{Design, Part, PartKind, Setting, Unit};
 use crate::language::{Draft, parse};
-use crate::protocols::VOCABULARIES;
+use crate::protocols::DECLARATIONS;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -189,7 +189,7 @@ fn refused(draft: &Draft, lines: &[String]) -> BTreeSet<usize> {
         let kept = lines.iter().enumerate();
         let kept = kept.map(|(index, line)| if refused.contains(&index) { "" } else { &**line });
         let text = head.clone() + &Vec::from_iter(kept).join("\n");
-        let errors = parse(&text, VOCABULARIES).err().unwrap_or_default();
+        let errors = parse(&text, DECLARATIONS).err().unwrap_or_default();
         let before = refused.len();
         let indexes = errors.iter().filter_map(|it| (it.line as usize).checked_sub(first));
         refused.extend(indexes.filter(|index| *index < lines.len()));

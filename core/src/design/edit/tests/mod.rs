@@ -294,7 +294,7 @@ fn goals_and_promises_are_expect_lines() {
 }
 
 #[test]
-#[cfg(any(feature = "catalogue", not(feature = "select")))]
+#[cfg(feature = "catalogue")]
 fn every_ready_design_takes_any_part_and_any_new_name() {
     let texts = crate::catalogue::CATALOGUE.iter().map(|entry| entry.text);
     let designs: Vec<_> = texts.filter(|text| text.contains("\nprotocol system")).collect();

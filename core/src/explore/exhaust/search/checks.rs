@@ -1,7 +1,7 @@
 //! Runs the protocol's checker on a step, and caches the result.
 
 use super::{State, StateSpace, Transition};
-use crate::check::{Checker, Violation};
+use crate::check::{Checker, Findings, Violation};
 use crate::draw::mix;
 use crate::explore::exhaust::Explored;
 use crate::explore::exhaust::server::{CheckerCall, Observation};
@@ -80,14 +80,14 @@ impl<P: Explored> StateSpace<P> {
         request: Option<usize>,
     ) -> (P::Check, Vec<Violation>) {
         let mut checker = self.checkers[checker as usize].clone();
-        let mut found = Vec::new();
+        let mut found = Findings::default();
         for &id in servers {
             let server = &self.servers[id as usize];
             let up = server.process.is_some();
             set_disk(&mut self.kernel, server.node, server.written(), server.durable, up);
         }
         if let Some(request) = request.and_then(|request| self.client_requests.get(request)) {
-            checker.handled(
+            checker.after_handler(
                 request.client,
                 &request.process,
                 &request.pending,
@@ -106,10 +106,10 @@ impl<P: Explored> StateSpace<P> {
             match &observation.call {
                 CheckerCall::Booted(process, records) => checker.booted(node, process, records),
                 CheckerCall::Handled(process, effects) => {
-                    checker.handled(node, process, effects, &self.kernel, &mut found);
+                    checker.after_handler(node, process, effects, &self.kernel, &mut found);
                 }
                 CheckerCall::Released(records) => {
-                    checker.released(node, records, &self.kernel, &mut found)
+                    checker.after_effects(node, records, &self.kernel, &mut found)
                 }
                 CheckerCall::Ended(records) => checker.ended(node, records),
             }
@@ -119,7 +119,7 @@ impl<P: Explored> StateSpace<P> {
             let statement = alloc::format!("An assumption of the protocol is broken: {name}.");
             found.push(Violation::at_node(assertions, node, statement));
         }
-        (checker, found)
+        (checker, found.into_iter().map(|it| it.violation).collect())
     }
 }
 

@@ -2,8 +2,7 @@
 
 use super::{Packet, State, StateSpace};
 use crate::explore::exhaust::{Ends, Explored};
-use crate::process::{NodeId, Wire};
-use happens_before_sim::released::forward;
+use crate::process::{NodeId, Process, Wire};
 
 impl<P: Explored> StateSpace<P> {
     /// Drops the inert messages. If `touched` names a server, only the messages to or from it can
@@ -26,8 +25,7 @@ impl<P: Explored> StateSpace<P> {
     /// The highest epoch that can still be reached. If no election can start any more, it is the
     /// highest one that a server or a message has now.
     fn reachable_epoch_max(&self, state: &State) -> u64 {
-        if state.used.campaigns < self.bounds.campaigns || forward::election_timer::<P>().is_none()
-        {
+        if state.used.campaigns < self.bounds.campaigns || P::election_timer().is_none() {
             return self.epoch_max;
         }
         let process = |&id: &u32| self.servers[id as usize].process.as_ref();
@@ -38,7 +36,7 @@ impl<P: Explored> StateSpace<P> {
             return self.epoch_max;
         }
         let of_servers =
-            state.servers.iter().filter_map(process).map(|process| forward::status(process).epoch);
+            state.servers.iter().filter_map(process).map(|process| process.status().epoch);
         let of_messages = state.in_flight.iter().map(message).map(|message| message.epoch());
         of_servers.chain(of_messages).max().unwrap_or(0).min(self.epoch_max)
     }

@@ -5,9 +5,9 @@ use super::{State, StateSpace, Transition};
 use crate::draw::mix;
 use crate::explore::exhaust::Explored;
 use crate::explore::exhaust::server::{Execution, Input, Observation};
+use crate::process::Process;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
-use happens_before_sim::released::forward;
 
 /// The result of one server handling one input.
 pub(super) struct Step {
@@ -61,7 +61,7 @@ impl<P: Explored> StateSpace<P> {
         let (server, sent) = (execution.server, execution.sent);
         let node = server.node;
         let (observations, broken) = (execution.observations, execution.broken);
-        let epoch = server.process.as_ref().map_or(0, |process| forward::status(process).epoch);
+        let epoch = server.process.as_ref().map_or(0, |process| process.status().epoch);
         let to = self.intern_server(server);
         let sends =
             sent.into_iter().map(|(to, message)| self.intern_packet(node, to, message)).collect();

@@ -4,7 +4,6 @@ use super::checks::CheckResult;
 use super::{State, StateSpace, Transition, Usage};
 use crate::explore::exhaust::Explored;
 use alloc::vec::Vec;
-use happens_before_sim::released::forward;
 
 /// The difference between a state and one of its successors.
 pub(super) struct Change {
@@ -47,7 +46,7 @@ impl<P: Explored> StateSpace<P> {
                 continue;
             }
             for (index, timer) in current.timers.iter().enumerate() {
-                let is_election = Some(*timer) == forward::election_timer::<P>();
+                let is_election = Some(*timer) == P::election_timer();
                 let is_allowed = if is_election {
                     used.campaigns < bounds.campaigns
                 } else {
@@ -162,8 +161,8 @@ impl<P: Explored> StateSpace<P> {
     ) -> bool {
         let Transition::Timer { server, index } = transition else { return false };
         let timers = &self.server_at(state, server).timers;
-        forward::election_timer::<P>().is_some()
-            && timers.get(usize::from(index)).copied() == forward::election_timer::<P>()
+        P::election_timer().is_some()
+            && timers.get(usize::from(index)).copied() == P::election_timer()
     }
 
     pub(super) fn server_of(&self, transition: Transition) -> u16 {

@@ -116,6 +116,7 @@ impl Run {
     ///
     /// `revealing` is an event of the step that made it fail, if one did. `recurs` says whether a
     /// changed scenario fails in the same way, or `None` if it cannot tell.
+    #[doc(hidden)]
     pub fn explain_failure(
         &mut self,
         title: &str,
@@ -155,6 +156,7 @@ impl Run {
 
     /// Like [`explain_failure`](Run::explain_failure), for a deadline that is missed at the cursor. The
     /// time for it began at `since_us`. The causes then also say [what is stuck](Causes::stall).
+    #[doc(hidden)]
     pub fn explain_stall(
         &mut self,
         title: &str,
@@ -272,7 +274,7 @@ impl Run {
         *steps -= 1;
         // Without an `end`, the run may have been watched past its length.
         let until_us = self.end_us().unwrap_or(self.length_us().max(2 * violation.time_us));
-        let mut world = build::world_of(scenario, &self.protocol.registered);
+        let mut world = build::world_of(scenario, &self.protocol);
         world.set_end(build::final_judgement_us(&self.scenario, self.protocol.declaration));
         let recurs = loop {
             if let Some(other) = world.violations().iter().find(|it| it.check == violation.check) {

@@ -29,8 +29,7 @@ impl Run {
                 line.bugs.clear();
             }
         }
-        let mut worlds =
-            [&self.scenario, &correct].map(|it| build::world_of(it, &self.protocol.registered));
+        let mut worlds = [&self.scenario, &correct].map(|it| build::world_of(it, &self.protocol));
         let has_same_digest =
             |[own, other]: &[World; 2]| own.kernel.digest_value() == other.kernel.digest_value();
         let has_same_start = has_same_digest(&worlds);

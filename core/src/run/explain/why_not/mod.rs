@@ -15,6 +15,7 @@ use happens_before_primitives::order::CompactSort;
 /// The most clients to explain a wait for. For each, the oldest open operation is chosen.
 const CLIENTS_MAX: usize = 5;
 
+#[doc(hidden)]
 impl Run {
     /// Questions about what has not happened by the cursor, such as "Why is there no leader?", each
     /// with its reasons. Empty if nothing is waiting.

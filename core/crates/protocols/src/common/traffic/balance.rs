@@ -14,7 +14,7 @@ choices! {
     }
 }
 
-pub const fn policy() -> Param {
+pub const fn policy() -> Parameter {
     let about = "How a balancer picks a server: in turn, at random, in turn by weight, the one \
                  with the fewest outstanding requests, or the less loaded of two random ones.";
     choice("policy", Policy::TABLE, about).live()

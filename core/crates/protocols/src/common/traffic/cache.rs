@@ -21,18 +21,18 @@ pub struct Bounds {
     pub eviction: Eviction,
 }
 
-pub const fn capacity(default: u64) -> Param {
+pub const fn capacity(default: u64) -> Parameter {
     count("capacity", default, 1..=10_000, "How many entries one cache holds.").live()
 }
 
-pub const fn eviction() -> Param {
+pub const fn eviction() -> Parameter {
     let about = "Which entry a full cache evicts: the least recently used, the least frequently \
                  used, or the one that was added first.";
     choice("eviction", Eviction::TABLE, about).live()
 }
 
 /// The time to live, for a `u64` of microseconds.
-pub const fn ttl(default_us: u64) -> Param {
+pub const fn ttl(default_us: u64) -> Parameter {
     let about = "The time to live: how long a cache keeps an entry before it expires.";
     duration("ttl", default_us, ms(1)..=secs(3_600), Scale::Fixed, about).live()
 }

@@ -36,12 +36,12 @@ pub struct Load {
     pub gaps: Spread,
 }
 
-pub const fn rate(default: u64) -> Param {
+pub const fn rate(default: u64) -> Parameter {
     let about = "How many new requests each client starts per second, without waiting for replies.";
     count("rate", default, 0..=100_000, about).per_second().live()
 }
 
-pub const fn arrivals() -> Param {
+pub const fn arrivals() -> Parameter {
     let about = "Whether requests arrive at random (a Poisson process) or evenly spaced.";
     choice("arrivals", &["poisson", "even"], about).live()
 }
@@ -117,11 +117,11 @@ pub struct Keys {
     cumulative: Vec<u64>,
 }
 
-pub const fn keys(default: u64) -> Param {
+pub const fn keys(default: u64) -> Parameter {
     count("keys", default, 1..=10_000, "How many different keys the clients ask for.")
 }
 
-pub const fn popularity() -> Param {
+pub const fn popularity() -> Parameter {
     let about = "How often each key is asked for: all alike, in proportion to 1/rank, or with half \
                  of all requests for the first key.";
     choice("popularity", Popularity::TABLE, about).live()

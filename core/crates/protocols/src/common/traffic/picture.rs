@@ -70,7 +70,7 @@ pub fn latency_plot(meter: &Meter, now_us: u64) -> Plot {
 }
 
 /// A parameter for a `bool` that replaces the plot of latency with [`queue_plot`].
-pub const fn plot() -> Param {
+pub const fn plot() -> Parameter {
     let about =
         "Whether the picture plots latency or queue depth. It does not affect the requests.";
     choice("plot", &["latency", "queue-depth"], about).live()

@@ -15,21 +15,21 @@ pub struct Work {
     pub spread: Spread,
 }
 
-pub const fn workers(default: u64) -> Param {
+pub const fn workers(default: u64) -> Parameter {
     count("workers", default, 1..=1_000, "How many requests a server works on at once.").live()
 }
 
-pub const fn queue(default: u64) -> Param {
+pub const fn queue(default: u64) -> Parameter {
     let about = "How many requests can wait at a server. It refuses any more at once.";
     count("queue", default, 0..=100_000, about).live()
 }
 
-pub const fn service_time(default_us: u64) -> Param {
+pub const fn service_time(default_us: u64) -> Parameter {
     let about = "The mean time that a worker needs for one request.";
     duration("service-time", default_us, 1..=secs(60), Scale::Fixed, about).live()
 }
 
-pub const fn service_times() -> Param {
+pub const fn service_times() -> Parameter {
     let about = "Whether service times are exponentially distributed or all equal.";
     choice("service-times", Spread::TABLE, about).live()
 }

@@ -11,12 +11,12 @@ pub struct Quota {
     pub burst: u64,
 }
 
-pub const fn limit(default: u64) -> Param {
+pub const fn limit(default: u64) -> Parameter {
     let about = "How many requests per second each client may send in the long run.";
     count("limit", default, 1..=100_000, about).per_second().live()
 }
 
-pub const fn burst(default: u64) -> Param {
+pub const fn burst(default: u64) -> Parameter {
     let about = "How many requests a client may send at once: the size of its token bucket, or \
                  the number allowed in one window.";
     count("burst", default, 1..=10_000, about).live()

@@ -20,18 +20,18 @@ pub struct Backoff {
     pub jitter: Jitter,
 }
 
-pub const fn backoff(default_us: u64) -> Param {
+pub const fn backoff(default_us: u64) -> Parameter {
     let about = "The base of the pause before a retry. Each failure doubles it, including the \
                  first. With 0s, retries follow at once.";
     duration("backoff", default_us, 0..=secs(60), Scale::MaxLatencies(1), about).live()
 }
 
-pub const fn backoff_cap() -> Param {
+pub const fn backoff_cap() -> Parameter {
     let about = "The longest pause before a retry.";
     duration("backoff-cap", secs(2), 0..=secs(600), Scale::Fixed, about).live()
 }
 
-pub const fn jitter() -> Param {
+pub const fn jitter() -> Parameter {
     let about = "Which part of a pause is random: all of it, half of it, anything from the base to \
                  three times the previous pause, or nothing.";
     choice("jitter", Jitter::TABLE, about).live()

@@ -3,7 +3,7 @@
 
 use super::{play, violated};
 use crate::dynamo::declare::Invariant;
-use crate::scenario::{Action, Kind, parse};
+use crate::language::{Action, Kind, parse};
 use crate::test_seeds::random_seeds;
 use crate::world::jobs::Operations;
 use alloc::string::String;

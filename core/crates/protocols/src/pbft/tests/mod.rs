@@ -7,8 +7,8 @@ mod picture;
 
 use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
-use crate::scenario::ast::Action;
-use crate::scenario::{expand, parse};
+use crate::language::Action;
+use crate::language::{expand, parse};
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
 use happens_before::host::Host;

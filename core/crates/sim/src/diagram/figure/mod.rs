@@ -25,7 +25,10 @@ mod element;
 mod part;
 mod ready_made;
 
-pub use annotations::{Bracket, Connector, EndedMessage, Note, PartName};
+#[doc(hidden)]
+pub use annotations::{Bracket, EndedMessage, PartName};
+pub use annotations::{Connector, Note};
+#[doc(hidden)]
 pub use element::{Direction, Element, ElementKind, Scale, Side};
 pub use part::Part;
 

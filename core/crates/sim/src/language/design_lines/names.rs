@@ -138,7 +138,6 @@ pub(super) fn is_a(design: &Design, part: PartId) -> String {
 /// Whether a word can be the name of a part, region or instance in a fault.
 pub(crate) fn is_node(word: &str) -> bool {
     word.starts_with(char::is_alphabetic) && !RESERVED.contains(&word)
-        || crate::scenario::convert::is_placeholder(word)
 }
 
 /// Parses the name of a part, region or instance.

@@ -5,7 +5,6 @@ use crate::language::DiskFault;
 use crate::process::NodeId;
 use crate::trace::disk_code;
 use crate::view::Status;
-use crate::world::jobs::Stepping;
 use crate::world::{DISK, DiskState, Skip, TraceEvent, TraceEventKind, WIPE, World};
 
 impl World {

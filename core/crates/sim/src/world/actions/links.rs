@@ -4,7 +4,6 @@ use super::{LineId, Outcome, Skipped};
 use crate::language::{Link, LinkSetting, NodeName, Selector};
 use crate::process::NodeId;
 use crate::trace::with_link_setting;
-use crate::world::jobs::Configuration;
 use crate::world::{
     CLOG, CUT, HEAL, Held, Loss, NO_NODE, PARTITION, Raised, Skip, TraceEvent, TraceEventKind,
     World,

@@ -3,7 +3,6 @@
 use super::{LineId, Outcome};
 use crate::language::{Fate, MessageName};
 use crate::process::NodeId;
-use crate::world::jobs::{Configuration, Stepping};
 use crate::world::{Flight, Held, Loss, PlannedFate, Skip, TraceEvent, TraceEventKind, World};
 use alloc::vec::Vec;
 

@@ -4,7 +4,6 @@ use super::Outcome;
 use crate::kernel::ANY_GENERATION;
 use crate::process::NodeId;
 use crate::view::Status;
-use crate::world::jobs::{Pictures, Stepping};
 use crate::world::{
     CRASH, DRIFT, EXIT, Input, KILL, PAUSE, Pending, RESTART, RESUME, SLOW, SUSPEND, Skip,
     TraceEvent, TraceEventKind, World,

@@ -1,8 +1,8 @@
 //! The [`Checkpoints`] job. Nothing here changes what happens in a run.
 
 use super::{Processes, TypedNode};
+use crate::check::Checker;
 use crate::process::{Effect, EffectOf, Process, Wire};
-use crate::released::{self, forward};
 use crate::world::jobs::Checkpoints;
 use crate::world::{Members, Protocol};
 use alloc::boxed::Box;
@@ -18,21 +18,21 @@ impl<P: Protocol> Checkpoints for Processes<P> {
     }
 
     fn share_with(&mut self, earlier: &dyn Members) {
-        let Some(earlier) = released::as_any(earlier).downcast_ref::<Self>() else { return };
+        let Some(earlier) = earlier.as_any().downcast_ref::<Self>() else { return };
         for (node, earlier) in self.nodes.iter_mut().zip(&earlier.nodes) {
             if let (Some(process), Some(earlier)) = (&mut node.process, &earlier.process) {
-                forward::share_process(process, earlier);
+                process.share_with(earlier);
             }
         }
-        forward::share_checker::<P>(&mut self.checker, &earlier.checker);
+        self.checker.share_with(&earlier.checker);
     }
 
     fn heap_size(&self, later: &dyn Members) -> usize {
-        let later = released::as_any(later).downcast_ref::<Self>();
+        let later = later.as_any().downcast_ref::<Self>();
         let mut bytes = size_of::<Self>()
             + self.runtime.heap_size(later.map(|later| &later.runtime))
             + self.payloads.heap_size(message_size)
-            + forward::checker_heap_size::<P>(&self.checker, later.map(|later| &later.checker))
+            + self.checker.heap_size(later.map(|later| &later.checker))
             + self.clients.heap_size(later.map(|later| &later.clients));
         if const { Self::CHECKS_LINEARIZABILITY } {
             bytes += self.linearizability.heap_size();
@@ -83,7 +83,7 @@ impl<P: Protocol> TypedNode<P> {
         let process = self.process.as_ref();
         // A record's own heap data is not counted, because the process's log holds it as well.
         size_of::<Self>()
-            + process.map_or(0, |process| forward::process_heap_size(process, later_process))
+            + process.map_or(0, |process| process.heap_size(later_process))
             + self.records.weight(later.map(|later| &later.records), |_| 0)
             + size_of_val(&*self.timers.0)
             + effects_size::<P::Process>(&self.effects)

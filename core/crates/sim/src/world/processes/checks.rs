@@ -1,7 +1,7 @@
 //! The [`Checks`] job.
 
 use super::Processes;
-use crate::check::{Checker, Finding, Judgement, Remains, Verdict, Violation, search};
+use crate::check::{Checker, Finding, Judgement, Remains, Verdict, search};
 use crate::world::jobs::Checks;
 use crate::world::{HistoryStatus, MachineOf, Protocol, World, WorldView};
 use alloc::string::String;
@@ -30,15 +30,6 @@ impl<P: Protocol> Checks for Processes<P> {
 
     fn judgement(&self, world: &World, check: u8, now_us: u64) -> Judgement {
         P::judgement(&WorldView::of_world(self, world, &[], now_us), check)
-    }
-
-    fn final_judgement(
-        &self,
-        world: &World,
-        check: u8,
-        now_us: u64,
-    ) -> Result<Judgement, Violation> {
-        P::final_judgement(&WorldView::of_world(self, world, &[], now_us), check)
     }
 
     fn conclude(&self, world: &World, check: u8, now_us: u64) -> Result<Judgement, Finding> {

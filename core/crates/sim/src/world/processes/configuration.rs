@@ -6,12 +6,12 @@ use crate::design::Design;
 use crate::process::NodeId;
 use crate::world::jobs::Configuration;
 use crate::world::settings::Settings;
-use crate::world::{ConfigOf, Protocol, Setup};
+use crate::world::{ConfigOf, Protocol, Registered, Setup};
 use alloc::rc::Rc;
 
 impl<P: Protocol> Configuration for Processes<P> {
     fn declaration(&self) -> &'static Declaration {
-        P::DECLARATION
+        Registered::declaration_of::<P>()
     }
 
     fn configure(&mut self, node: NodeId, setup: &Setup) {

@@ -4,8 +4,8 @@
 use super::Processes;
 use super::effects::trace_mark;
 use crate::chunks::Chunked;
+use crate::language::Scenario;
 use crate::process::{Mark, NodeId};
-use crate::scenario::Scenario;
 use crate::world::jobs::Guests;
 use crate::world::{CommandOf, EventId, Kernel, Limit, Protocol, Raised};
 use alloc::rc::Rc;

@@ -7,7 +7,6 @@ use crate::check::Checker;
 use crate::measure::Meter;
 use crate::process::host::Host;
 use crate::process::{Context, DiskEvent, Effect, EffectOf, NodeId, Process, Wire, WriteId};
-use crate::released::forward;
 use crate::world::{Input, Kernel, Protocol, Raised};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -108,7 +107,7 @@ impl<P: Protocol> Processes<P> {
                 if P::DECLARATION.is_setting(*command) {
                     process.reconfigure(node.config.as_ref().unwrap_or(&self.config), cx);
                 } else {
-                    forward::on_command(process, *command, arguments, cx);
+                    process.on_command(*command, arguments, cx);
                 }
             }
             Input::Request { place, .. } => {
@@ -157,7 +156,7 @@ impl<P: Protocol> Processes<P> {
                 _ => {}
             }
         }
-        let status = node.process.as_ref().map(forward::status);
+        let status = node.process.as_ref().map(Process::status);
         kernel.node_mut(id).face = status;
         if let Some(status) = status
             && usize::from(status.state) >= const { P::DECLARATION.states.len() }

@@ -6,14 +6,13 @@ use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::machine::Text;
 use crate::measure::Meter;
 use crate::process::{Cells, Inspection, NodeId, NodeStatus, Process};
-use crate::released::forward;
 use crate::world::jobs::Pictures;
 use crate::world::{Kernel, NodeInspection, Protocol, TimerOf, TraceEvent, World, WorldView};
 use alloc::vec::Vec;
 
 impl<P: Protocol> Pictures for Processes<P> {
     fn status(&self, node: NodeId) -> Option<NodeStatus> {
-        self.process(node).map(forward::status)
+        self.process(node).map(Process::status)
     }
 
     fn inspect(&self, node: NodeId) -> Option<NodeInspection> {
@@ -21,7 +20,7 @@ impl<P: Protocol> Pictures for Processes<P> {
     }
 
     fn summary(&self, node: NodeId) -> Option<NodeInspection> {
-        self.inspect_with(node, forward::summary)
+        self.inspect_with(node, Process::summary)
     }
 
     fn stored_value(&self, node: NodeId, key: &str) -> Option<Text> {

@@ -4,7 +4,6 @@ use super::Processes;
 use super::effects::trace_mark;
 use crate::check::Checker;
 use crate::process::{BootError, Effect, NodeId, WriteId};
-use crate::released::forward;
 use crate::world::jobs::Stepping;
 use crate::world::{Input, Kernel, Protocol};
 
@@ -91,7 +90,7 @@ impl<P: Protocol> Stepping for Processes<P> {
     }
 
     fn election_timer_slot(&self, id: NodeId) -> Option<u8> {
-        self.timer_slot(id, forward::election_timer::<P>()?)
+        self.timer_slot(id, P::election_timer()?)
     }
 }
 

@@ -1,7 +1,7 @@
 //! What random runs show beyond the checks: they find every bug, and the group catches up.
 
 use crate::kafka::Rule;
-use crate::scenario::parse;
+use crate::language::parse;
 use crate::test_seeds::random_seeds;
 use crate::testing::{field, random_runs_find};
 use alloc::format;

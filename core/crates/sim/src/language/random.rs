@@ -2,9 +2,8 @@
 //! The generator is SplitMix64 (Steele, Lea and Flood 2014), so the printed seed reproduces a
 //! failure.
 
-use super::ast::*;
-use crate::language::check_words;
-use crate::language::sample::RAFT;
+use super::sample::RAFT;
+use super::*;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;
@@ -61,8 +60,8 @@ impl Random {
         Name { prefix: 'c', number: 1 + self.below(3) as u16 }
     }
 
-    fn node(&mut self) -> Name {
-        if self.below(4) == 0 { self.client() } else { self.server() }
+    fn node(&mut self) -> NodeName {
+        if self.below(4) == 0 { self.client() } else { self.server() }.into()
     }
 
     fn link(&mut self) -> Link {
@@ -70,7 +69,7 @@ impl Random {
         Link { from: a, to: b }
     }
 
-    fn ends(&mut self) -> (Name, Name) {
+    fn ends(&mut self) -> (NodeName, NodeName) {
         let a = self.node();
         loop {
             let b = self.node();
@@ -126,7 +125,7 @@ impl Random {
     fn event(&mut self) -> EventName {
         let own = self.pick(RAFT.events).name;
         let name = self.pick(&[own, "crash", "heal", "give-up"]).to_string();
-        EventName { name, of: self.maybe(Self::server) }
+        EventName { name, of: self.maybe(Self::server).map(Into::into) }
     }
 
     fn check(&mut self) -> String {
@@ -139,7 +138,7 @@ impl Random {
     fn property(&mut self) -> Property {
         match self.below(7) {
             0 => Property::Check(self.check()),
-            1 => Property::Leader(self.maybe(Self::server)),
+            1 => Property::Leader(self.maybe(Self::server).map(Into::into)),
             2 => Property::NoLeader,
             3 => Property::Committed(self.below(1_000) as u64),
             4 => Property::Progress,
@@ -147,7 +146,9 @@ impl Random {
             _ => Property::Field {
                 node: self.node(),
                 field: self.pick(&["term", "log", "role"]).to_string(),
-                value: self.pick(&["2", "1 1 2", "leader", "-", "at large", "1 | 2"]).to_string(),
+                value: FieldValue::Is(Literal::parse(
+                    *self.pick(&["2", "1 1 2", "leader", "-", "at large", "1 | 2"]),
+                )),
             },
         }
     }
@@ -174,7 +175,7 @@ impl Random {
             }
             6 => Action::Heal(self.maybe(Self::ends)),
             7 => Action::Partition(vec![
-                Selector::Names(vec![Name { prefix: 'n', number: 1 }]),
+                Selector::of([Name { prefix: 'n', number: 1 }]),
                 Selector::Majority,
             ]),
             8 => Action::Partition(vec![self.selector(), Selector::Leader]),
@@ -287,7 +288,7 @@ impl Random {
     }
 
     fn chaos(&mut self) -> Chaos {
-        let mut kinds: Vec<ChaosKind> = super::CHAOS.iter().map(|(_, kind)| *kind).collect();
+        let mut kinds: Vec<ChaosKind> = CHAOS.iter().map(|(_, kind)| *kind).collect();
         kinds.retain(|_| self.coin());
         let (one, other) = (self.us(), self.us());
         Chaos {
@@ -325,10 +326,7 @@ impl Random {
     fn header(&mut self) -> Vec<Kind> {
         let bug = |random: &mut Self| random.pick(RAFT.bugs).name.to_string();
         let mut kinds = vec![
-            Kind::Protocol {
-                name: "raft".to_string(),
-                bugs: self.maybe(bug).into_iter().collect(),
-            },
+            Kind::Protocol(ProtocolLine::new("raft", self.maybe(bug).as_slice())),
             Kind::Nodes(9),
         ];
         for number in 1..=3 {
@@ -344,25 +342,37 @@ impl Random {
         let mut optional = vec![
             Kind::Title(self.text()),
             Kind::Seed(self.next()),
-            Kind::Network { link: None, law: LinkSetting::Latency(self.range(), Spread::Uniform) },
-            Kind::Network { link: Some(self.link()), law: self.link_setting() },
-            Kind::Network { link: None, law: LinkSetting::Loss(self.ppm()) },
-            Kind::Network { link: None, law: LinkSetting::Duplicate(self.ppm()) },
             Kind::Network {
                 link: None,
-                law: LinkSetting::Bandwidth(1 + self.below(10_000) as u64),
+                setting: LinkSetting::Latency(self.range(), Spread::Uniform),
             },
-            Kind::Network { link: None, law: LinkSetting::Fifo(true) },
+            Kind::Network { link: Some(self.link()), setting: self.link_setting() },
+            Kind::Network { link: None, setting: LinkSetting::Loss(self.ppm()) },
+            Kind::Network { link: None, setting: LinkSetting::Duplicate(self.ppm()) },
+            Kind::Network {
+                link: None,
+                setting: LinkSetting::Bandwidth(1 + self.below(10_000) as u64),
+            },
+            Kind::Network { link: None, setting: LinkSetting::Fifo(true) },
             Kind::Chaos(self.chaos()),
             Kind::Disk(self.range()),
             Kind::Timing(self.timing()),
             Kind::Failures(if self.coin() { Failures::CrashStop } else { Failures::CrashRecovery }),
-            Kind::Set { name: "batch".to_string(), value: Value::Count(1 + self.next() % 1_000) },
             Kind::Set {
+                node: None,
+                name: "batch".to_string(),
+                value: Value::Count(1 + self.next() % 1_000),
+            },
+            Kind::Set {
+                node: None,
                 name: "election-timeout".to_string(),
                 value: Value::Duration(Range { low: 1_000 + self.us() / 1_000, high: 10_000_000 }),
             },
-            Kind::Set { name: "pre-vote".to_string(), value: Value::Word("on".to_string()) },
+            Kind::Set {
+                node: None,
+                name: "pre-vote".to_string(),
+                value: Value::Word("on".to_string()),
+            },
             Kind::Log { node: self.server(), terms: vec![1, 1, 4] },
             Kind::End(self.us()),
         ];

@@ -1,33 +1,4 @@
-//! The words of a protocol that its [`Declaration`] does not list: its other names, and the units
-//! of its counts.
-
-use super::{Declaration, Parameter};
-
-/// Everything that the parser needs to know about a protocol.
-///
-/// The kit's `Profile` converts to this. So does a bare `&Declaration`, which has aliases only under
-/// the name of a built-in protocol, and whose units follow from its [descriptions](Parameter::about).
-#[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub struct Vocabulary<'a> {
-    /// Its messages, parameters, checks and bugs.
-    pub declaration: &'a Declaration,
-    /// Its other names.
-    pub names: Names,
-    /// The unit of each parameter that is a count, if it has one.
-    pub suffix_of: fn(&Parameter) -> Option<Suffix>,
-}
-
-impl<'a> Vocabulary<'a> {
-    /// The vocabulary with these contents.
-    pub const fn new(
-        declaration: &'a Declaration,
-        names: Names,
-        suffix_of: fn(&Parameter) -> Option<Suffix>,
-    ) -> Self {
-        Vocabulary { declaration, names, suffix_of }
-    }
-}
+//! The names that a `protocol` line accepts besides a protocol's own.
 
 /// A protocol's other names.
 ///
@@ -105,16 +76,4 @@ impl Mode {
     ) -> Mode {
         Mode { protocol, parameter, value, names }
     }
-}
-
-/// The unit that a scenario may write after a plain number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Suffix {
-    /// `50%`
-    Percent,
-    /// `100/s`
-    PerSecond,
-    /// `500ppm`
-    PartsPerMillion,
 }

@@ -1,4 +1,4 @@
-//! Checks that have been renamed. Scenarios and commands may still use the former names.
+//! Checks that have been renamed. Stored scenarios and links have the former names in their `expect` lines.
 
 /// Each former name with the current one, as a scenario writes them.
 const RENAMED: &[(&str, &str)] = &[
