@@ -36,7 +36,6 @@ const REFERENCE = [
   item("Protocols", "/protocols/"),
   folded("Setup", [
     item("Installing", "/reference/installing"),
-    item("Upgrading", "/reference/upgrading"),
     item("The command", "/reference/command"),
     item("Limits", "/reference/limits"),
   ]),
