@@ -5,8 +5,7 @@ use super::declare::{Event, Invariant};
 use super::filter::{STAGES, dispersion_us};
 use super::host::{Association, Host, Taken};
 use super::lineage::Lineage;
-use super::message::{Answer, Message, duration};
-use super::reply::Reply;
+use super::message::{Answer, Message, duration, Reply};
 use super::{Duty, Node};
 use crate::kit::*;
 use crate::world::WALL_START_US;
@@ -143,7 +142,7 @@ impl Invariants {
             Message::Poll { number, .. } => {
                 remember(&mut self.pair(from, to).polls, KNOWN_MAX, (*number, now));
             }
-            _ if let Some(Reply { number, received, stratum, root, .. }) = Reply::of(message) => {
+            &Message::Stamps(Reply { number, received, stratum, root, .. }) => {
                 let lineage = match stratum {
                     1 => Some(Lineage::of_source(from, now.clock_error_us())),
                     _ => self.lineages.get(&from).map(|it| it.aged(now.drifted_us())),

@@ -54,13 +54,9 @@ pub struct Filter {
 }
 
 impl Filter {
-    /// Adds a sample, dropping the oldest if the filter is full.
-    pub fn add(&mut self, sample: Sample) {
-        self.add_with_root(sample, Root::default());
-    }
-
-    /// Like [`add`](Self::add), for a server whose own clock has the error bound `root`.
-    pub(super) fn add_with_root(&mut self, sample: Sample, root: Root) {
+    /// Adds a sample from a server whose own clock has the error bound `root`. Drops the oldest
+    /// sample if the filter is full.
+    pub fn add(&mut self, sample: Sample, root: Root) {
         if self.samples.len() == STAGES {
             self.remove_oldest();
         }
@@ -138,25 +134,25 @@ mod tests {
         let best: Vec<u64> = (1..)
             .zip(delays)
             .map(|(number, delay_us)| {
-                filter.add(Sample { number, ahead_us: 0, delay_us });
+                filter.add(Sample { number, ahead_us: 0, delay_us }, Root::default());
                 filter.best().map_or(0, |sample| sample.number)
             })
             .collect();
         assert_eq!(best, [1, 2, 3, 3, 3, 3, 3, 3, 3, 3]);
         assert_eq!((filter.samples().len(), filter.newest().map(|s| s.number)), (8, Some(10)));
-        filter.add(Sample { number: 11, ahead_us: 0, delay_us: 46 });
+        filter.add(Sample { number: 11, ahead_us: 0, delay_us: 46 }, Root::default());
         assert_eq!(filter.best().map(|sample| sample.number), Some(9), "3 is too old");
     }
 
     #[test]
     fn samples_age_and_expire() {
         let mut filter = Filter::default();
-        filter.add(Sample { number: 1, ahead_us: 0, delay_us: 2_000 });
+        filter.add(Sample { number: 1, ahead_us: 0, delay_us: 2_000 }, Root::default());
         filter.age(4_000_000);
-        filter.add(Sample { number: 2, ahead_us: 0, delay_us: 3_000 });
+        filter.add(Sample { number: 2, ahead_us: 0, delay_us: 3_000 }, Root::default());
         assert_eq!(filter.best_aged().map(|(best, us)| (best.number, us)), Some((1, 400)));
         filter.age(64_000_000);
-        filter.add(Sample { number: 3, ahead_us: 0, delay_us: 9_000 });
+        filter.add(Sample { number: 3, ahead_us: 0, delay_us: 9_000 }, Root::default());
         assert_eq!(filter.best().map(|best| best.number), Some(3));
         filter.expire(10);
         assert_eq!(filter.samples().len(), 2);

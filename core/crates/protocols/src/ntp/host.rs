@@ -4,8 +4,7 @@
 
 use super::declare::{Discipline, Event};
 use super::filter::{Filter, STAGES, Sample};
-use super::message::Message;
-use super::reply::Reply;
+use super::message::{Message, Reply};
 use super::strata::{Reference, Root, UNSYNCHRONISED};
 use super::{Config, Node, Rule, Timer};
 use crate::kit::*;
@@ -148,7 +147,7 @@ impl Host {
         let root = reference.map_or(Root::default(), |it| it.root_at((cx.now_us(), cx.wall_us())));
         let (received, stratum) = (cx.wall_us(), self.stratum());
         let reply = Reply { number, origin, received, transmitted: received, stratum, root };
-        cx.send(from, reply.into(), WriteId::NONE);
+        cx.send(from, Message::Stamps(reply), WriteId::NONE);
     }
 
     /// How many sources are reachable, and so take part in the selection.
@@ -168,7 +167,7 @@ impl Host {
         let Some(sent) = &mut association.sent else {
             return cx.event(Event::Bogus).peer(from).index(number).emit();
         };
-        let is_answer = sent.open && sent.number == number && reply.repeats(sent.origin);
+        let is_answer = sent.open && sent.number == number && sent.origin == reply.origin;
         if !is_answer && rules.is_on(Rule::OriginCheck) {
             return cx.event(Event::Bogus).peer(from).index(number).emit();
         }
@@ -198,7 +197,7 @@ impl Host {
         };
         let ahead_us = offset_us + t4 - cx.now_us() as i64;
         association.answered = sent.number;
-        association.filter.add_with_root(Sample { number, ahead_us, delay_us }, reply.root);
+        association.filter.add(Sample { number, ahead_us, delay_us }, reply.root);
         let is_best = association.filter.best().is_some_and(|best| best.number == number);
         self.taken = Some(Taken { source: from, number, exchange, offset_us });
         cx.event(Event::Sample).peer(from).epoch(delay_us as u64).index(number).emit();

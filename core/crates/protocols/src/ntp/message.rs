@@ -1,6 +1,6 @@
 //! The messages and client operations. This protocol stores nothing on disk.
 
-use super::reply::Reply;
+use super::strata::Root;
 use crate::kit::*;
 use crate::language::Span;
 use crate::stamps::wall_text;
@@ -72,9 +72,26 @@ impl Machine for Midnight {
     }
 }
 
+/// The reply to a poll: the fields of an NTP packet in mode 4 (RFC 5905, section 7.3).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Reply {
+    /// The poll's number.
+    pub number: u64,
+    /// t1, copied from the poll.
+    pub origin: u64,
+    /// t2: the sender's clock when the poll arrived.
+    pub received: u64,
+    /// t3: the sender's clock when the reply left.
+    pub transmitted: u64,
+    /// The sender's stratum, which is 1 for a source.
+    pub stratum: u16,
+    /// The sender's root delay and root dispersion, which are zero for a source.
+    pub root: Root,
+}
+
 messages! {
     /// A network message. Timestamps are wall clock readings, in µs since midnight.
-    #[derive(Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// A host asks a source for the time (NTP mode 3). `number` models the random low bits of
         /// NTP's origin timestamp, which distinguish two polls sent at the same clock reading.
@@ -84,48 +101,12 @@ messages! {
             /// t1: the host's clock when it sent the poll.
             origin: u64,
         } = message("poll", Symbol::Ask, "poll"),
-        /// The source answers (mode 4). A host that serves time puts its stratum, root delay and
-        /// root dispersion into the high bits of `number` and `origin`.
-        Stamps {
-            /// The poll's number.
-            number: u64,
-            /// t1, copied from the poll.
-            origin: u64,
-            /// t2: the source's clock when the poll arrived.
-            received: u64,
-            /// t3: the source's clock when it sent the reply.
-            transmitted: u64,
-        } = message("stamps", Symbol::Carry, "reply with t1 to t3"),
+        /// A source, or a host that serves time, answers a poll.
+        Stamps(Reply) = message("stamps", Symbol::Carry, "reply with t1 to t3"),
         /// A client's request.
         Ask(RequestId, Call) = message("ask", Symbol::Request, "request"),
         /// The reply to a client's request.
         Told(RequestId, Answer) = message("told", Symbol::Reply, "reply"),
-    }
-}
-
-/// Counterexamples print messages, so this unpacks the stratum and root values of a host's reply.
-impl fmt::Debug for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Poll { number, origin } => {
-                f.debug_struct("Poll").field("number", number).field("origin", origin).finish()
-            }
-            Message::Stamps { .. } => {
-                let reply = Reply::of(self).ok_or(fmt::Error)?;
-                let mut fields = f.debug_struct("Stamps");
-                fields
-                    .field("number", &reply.number)
-                    .field("origin", &reply.origin)
-                    .field("received", &reply.received)
-                    .field("transmitted", &reply.transmitted);
-                if reply.stratum > 1 {
-                    fields.field("stratum", &reply.stratum).field("root", &reply.root);
-                }
-                fields.finish()
-            }
-            Message::Ask(id, call) => f.debug_tuple("Ask").field(id).field(call).finish(),
-            Message::Told(id, answer) => f.debug_tuple("Told").field(id).field(answer).finish(),
-        }
     }
 }
 
@@ -136,7 +117,7 @@ impl Wire for Message {
     fn number(&self) -> u64 {
         match self {
             Message::Poll { number, .. } => *number,
-            Message::Stamps { .. } => Reply::of(self).map_or(0, |reply| reply.number),
+            Message::Stamps(reply) => reply.number,
             Message::Ask(id, _) | Message::Told(id, _) => id.number,
         }
     }

@@ -8,13 +8,13 @@
 
 mod check;
 mod declare;
+mod digest;
 mod explain;
 mod filter;
 mod host;
 mod lineage;
 mod message;
 mod picture;
-mod reply;
 mod rules;
 mod server;
 mod situation;
@@ -27,10 +27,11 @@ mod why_not;
 pub use declare::Config;
 pub use filter::{Filter, STAGES, Sample};
 pub use host::{Association, Correction, Host, Taken};
-pub use message::{Answer, Call, Message, Midnight};
+pub use message::{Answer, Call, Message, Midnight, Reply};
 pub use rules::{Rule, Rules};
 pub use server::{Duty, Measured, Server};
 pub use source::Source;
+pub use strata::Root;
 
 use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::client::Served;

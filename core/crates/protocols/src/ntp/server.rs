@@ -5,7 +5,6 @@ use super::declare::{Discipline, Event, State};
 use super::filter::{STAGES, Sample};
 use super::host::{Association, Host};
 use super::message::{Answer, Call, Message, duration};
-use super::reply::Reply;
 use super::source::Source;
 use super::{Config, Node, Rule, Timer};
 use crate::kit::*;
@@ -189,9 +188,7 @@ impl Server {
             (Message::Poll { number, origin }, Duty::Host(host)) if self.config.strata > 2 => {
                 host.on_poll(from, *number, *origin, cx);
             }
-            (_, Duty::Host(host)) if let Some(reply) = Reply::of(message) => {
-                host.on_reply(from, reply, cx)
-            }
+            (Message::Stamps(reply), Duty::Host(host)) => host.on_reply(from, *reply, cx),
             (Message::Ask(id, call), _) => self.on_ask(*id, *call, cx),
             _ => {}
         }

@@ -2,7 +2,7 @@
 //! sent, and keeps no other state about hosts.
 
 use super::declare::Event;
-use super::reply::Reply;
+use super::message::{Message, Reply};
 use super::strata::Root;
 use super::{Node, Timer};
 use crate::kit::*;
@@ -75,5 +75,5 @@ fn answer(waiting: &Waiting, cx: &mut Context<Node>) {
     let Waiting { number, origin, received, .. } = *waiting;
     let (transmitted, root) = (cx.wall_us(), Root::default());
     let reply = Reply { number, origin, received, transmitted, stratum: 1, root };
-    cx.send(waiting.from, reply.into(), WriteId::NONE);
+    cx.send(waiting.from, Message::Stamps(reply), WriteId::NONE);
 }

@@ -34,7 +34,7 @@ impl Config {
 
 /// How far a clock is from the source at the root of its chain.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Root {
+pub struct Root {
     /// The sum of the round-trip delays on the way.
     pub delay_us: i64,
     /// The sum of the other possible errors: drift, and offsets that are not corrected yet.

@@ -50,7 +50,7 @@ pub(super) fn waits(view: &WorldView<NetworkTime>) -> Vec<WhyNot> {
         let exchange = Exchange {
             asks: me,
             question: &|message| matches!(message, Message::Poll { .. }),
-            answer: &|message| matches!(message, Message::Stamps { .. }),
+            answer: &|message| matches!(message, Message::Stamps(_)),
             word: "answer",
         };
         because.extend(view.why_no_replies(&silent, &exchange));

@@ -14,7 +14,6 @@ pub(super) use history::observe;
 
 use super::declare::Invariant;
 use super::message::Message;
-use super::reply::Reply;
 use super::strata::UNSYNCHRONISED;
 use super::{Duty, Host, NetworkTime, Node, Server};
 use crate::kit::figure::{Figure, Note, Part, PartName};
@@ -77,7 +76,7 @@ fn shown_host(view: &View) -> NodeId {
 pub(super) fn label(message: &Message) -> Option<Chip> {
     match message {
         Message::Poll { .. } => Some(Chip::outlined("poll").colour(HOST)),
-        Message::Stamps { .. } => Some(match Reply::of(message)?.stratum {
+        Message::Stamps(reply) => Some(match reply.stratum {
             1 => Chip::outlined("reply").colour(SOURCE),
             UNSYNCHRONISED => Chip::outlined("not in sync").colour(HOST),
             _ => Chip::outlined("reply").colour(HOST),

@@ -3,9 +3,6 @@
 use super::{clock_error_us, field, play, violated};
 use crate::common::testing::pictures::diagram_at;
 use crate::kit::{NodeId, TraceEvent, TraceEventKind};
-use crate::ntp::Message;
-use crate::ntp::reply::Reply;
-use crate::ntp::strata::Root;
 use alloc::format;
 use alloc::string::String;
 
@@ -81,23 +78,6 @@ fn the_picture_shows_each_error_beside_its_bound() {
     assert_eq!(
         ["error-n2", "bound-n2", "error-n3", "bound-n3"].map(text),
         ["error +40 ms", "bound ±60 ms", "error +60 ms", "bound ±90 ms"]
-    );
-}
-
-#[test]
-fn a_reply_prints_its_header_apart_and_a_source_keeps_the_whole_origin() {
-    let root = Root { delay_us: 40, dispersion_us: 3 };
-    let reply = Reply { number: 7, origin: 100, received: 120, transmitted: 120, stratum: 2, root };
-    assert_eq!(Reply::of(&reply.into()), Some(reply));
-    assert_eq!(
-        format!("{:?}", Message::from(reply)),
-        "Stamps { number: 7, origin: 100, received: 120, transmitted: 120, stratum: 2, \
-         root: Root { delay_us: 40, dispersion_us: 3 } }"
-    );
-    let origin = u64::MAX;
-    assert_eq!(
-        format!("{:?}", Message::Stamps { number: 7, origin, received: 1, transmitted: 2 }),
-        format!("Stamps {{ number: 7, origin: {origin}, received: 1, transmitted: 2 }}")
     );
 }
 
