@@ -3,12 +3,12 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Message;
-use super::signature::Attempt;
-use super::{Config, Held, Node, Record, Turn, signature};
+use super::client::INVENTED_LEAD;
+use super::{Config, Held, Node, Record, Turn};
 use crate::check::{Checker, Examined, Finding, Findings, Judgement};
 use crate::chunks::Chunked;
 use crate::common::checks::deferred::Deferred;
-use crate::common::files::{self, Found, Synced, Watch};
+use crate::common::files::{self, Found, Refusal, Synced, Watch};
 use crate::fencing::Token;
 use crate::machine::Text;
 use crate::process::{ClientNames, Effect, EffectOf, NodeId};
@@ -311,7 +311,7 @@ impl Invariants {
         let files::Record::Written(id, writes) = record else { return None };
         writes.iter().find_map(|write| {
             let granted = self.grants.get(&write.file)?.highest();
-            let real = Token(write.token.0.checked_sub(signature::INVENTED_LEAD)?);
+            let real = Token(write.token.0.checked_sub(INVENTED_LEAD)?);
             (real < granted && granted < write.token).then(|| {
                 Found::Older(format!(
                     "Storage accepts invented token {} from {}, whose {real} is older than {granted}.",
@@ -348,9 +348,9 @@ impl Invariants {
                 }
                 // It is correct to refuse an unsigned token, however high it is.
                 Effect::Send {
-                    message: Message::Stored(files::Told::Refused { attempt, .. }),
+                    message: Message::Stored(files::Told::Refused { reason: Refusal::Unsigned, .. }),
                     ..
-                } if !Attempt::from(*attempt).is_signed => {}
+                } => {}
                 Effect::Send { message: Message::Stored(told), .. } => {
                     let names: Vec<Text> = storage.files().map(|(name, _)| name.clone()).collect();
                     self.store.told(&names, told, &mut report);
@@ -387,7 +387,8 @@ mod tests {
         }
         for (token, is_wrong) in [(Token(1), false), (Token(2), true)] {
             let id = RequestId { client: NodeId(4), number: 1 };
-            let refusal = files::Told::Refused { id, attempt: 1, token, seen: Token(2) };
+            let (seen, reason) = (Token(2), Refusal::Stale);
+            let refusal = files::Told::Refused { id, attempt: 1, token, seen, reason };
             let mut is_reported = false;
             watch.told(&["x".into(), "y".into()], &refusal, &mut |_| is_reported = true);
             assert_eq!(is_reported, is_wrong);

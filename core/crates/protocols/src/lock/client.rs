@@ -5,15 +5,17 @@
 use super::declare::Event;
 use super::message::{Ask, Message, Told, Turn};
 use super::rules::Rule;
-use super::signature::{Attempt, INVENTED_LEAD};
 use super::{Config, Node, Timer};
-use crate::common::files::{self, Answer, Command, File, Write};
+use crate::common::files::{self, Answer, Command, File, Signature, Write};
 use crate::fencing::{Lease, Rates, Token};
 use crate::kit::Emit;
 use crate::machine::Text;
 use crate::process::{NodeId, RequestId, WriteId};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+
+/// A lying client adds this to its token.
+pub(super) const INVENTED_LEAD: u64 = 100;
 
 type Context<'a> = crate::process::Context<'a, Node>;
 
@@ -412,7 +414,7 @@ impl Client {
                 if locked { self.enter(Phase::Done, cx) } else { self.finish_operation(cx) }
             }
             files::Told::Refused { id, attempt, token, .. }
-                if (*id, Attempt::from(*attempt).number) == (open.id, open.attempt) =>
+                if (*id, *attempt) == (open.id, open.attempt) =>
             {
                 cx.event(Event::Rejected).index(token.0).emit();
                 self.start_over(cx);
@@ -571,8 +573,11 @@ impl Open {
             }
             Phase::Writing => {
                 let files = self.command.locks();
-                let lead = if self.is_lying { INVENTED_LEAD } else { 0 };
-                let attempt = Attempt { number: attempt, is_signed: !self.is_lying }.into();
+                let (lead, signature) = if self.is_lying {
+                    (INVENTED_LEAD, Signature::Missing)
+                } else {
+                    (0, Signature::Valid)
+                };
                 let write = |(file, read): (&Text, &File)| Write {
                     file: file.clone(),
                     token: Token(self.token_of(file).0 + lead),
@@ -580,7 +585,7 @@ impl Open {
                     content: read.edited(self.command.value()),
                 };
                 let writes = files.iter().zip(self.read.iter()).map(write).collect();
-                Message::ToStore(files::Ask::Write { id, attempt, writes })
+                Message::ToStore(files::Ask::Write { id, attempt, writes, signature })
             }
             Phase::Reading => {
                 let Command::Read(file) = &self.command else { return None };

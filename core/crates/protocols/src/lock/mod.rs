@@ -12,7 +12,6 @@ mod message;
 mod picture;
 mod rules;
 mod server;
-mod signature;
 mod situation;
 mod store;
 #[cfg(test)]

@@ -2,9 +2,8 @@
 
 use super::declare::{Event, State};
 use super::rules::Rule;
-use super::signature::Attempt;
 use super::{Config, Message, Node, Record, Timer};
-use crate::common::files::{self, Ask, Guard, Storage, Told};
+use crate::common::files::{self, Ask, Guard, Refusal, Signature, Storage, Told};
 use crate::fencing::Token;
 use crate::kit::*;
 
@@ -26,15 +25,6 @@ fn file_record(record: &Record) -> Option<&files::Record> {
     Some(record)
 }
 
-/// The request with its unsigned marker removed.
-fn unverified(ask: &Ask) -> Ask {
-    let mut ask = ask.clone();
-    if let Ask::Write { attempt, .. } = &mut ask {
-        *attempt = Attempt { is_signed: true, ..Attempt::from(*attempt) }.into();
-    }
-    ask
-}
-
 impl Actor<Node> for Storage {
     const ROLE: Role = Role::Service;
 
@@ -51,17 +41,17 @@ impl Actor<Node> for Storage {
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
         let Message::ToStore(ask) = message else { return };
-        if let &Ask::Write { id, attempt, ref writes } = ask
+        if let &Ask::Write { id, attempt, ref writes, signature } = ask
             && let Some(write) = writes.first()
             && self.verifies_signatures
-            && !Attempt::from(attempt).is_signed
+            && signature == Signature::Missing
         {
             let (token, seen) = (write.token, self.highest(&write.file));
             cx.event(Event::Unsigned).peer(from).index(token.0).emit();
-            let refusal = Told::Refused { id, attempt, token, seen };
+            let refusal = Told::Refused { id, attempt, token, seen, reason: Refusal::Unsigned };
             return cx.send(from, Message::Stored(refusal), cx.written());
         }
-        let outcome = self.serve(&unverified(ask), Record::File, cx);
+        let outcome = self.serve(ask, Record::File, cx);
         if outcome.applied.is_some() {
             let Ask::Write { writes, .. } = ask else { return };
             let token = writes.first().map_or(0, |write| write.token.0);

@@ -4,7 +4,7 @@
 use super::declare::Event;
 use super::message::{Message, Mine};
 use super::{Config, Node, Rule, Timer};
-use crate::common::files::{self, Answer, Command, File, Write};
+use crate::common::files::{self, Answer, Command, File, Signature, Write};
 use crate::fencing::{Lease, Rates, Token};
 use crate::kit::Emit;
 use crate::machine::Text;
@@ -315,7 +315,8 @@ impl Open {
                     from: read.edits,
                     content: read.edited(value),
                 };
-                Some(files::Ask::Write { id, attempt, writes: Rc::new([write]) })
+                let signature = Signature::NotNeeded;
+                Some(files::Ask::Write { id, attempt, writes: Rc::new([write]), signature })
             }
             _ => None,
         }

@@ -3,6 +3,7 @@
 //! back"). The lock service and Redlock share the store's state machine, rules and checks. The
 //! store sends no messages itself; the protocol does.
 
+mod digest;
 mod explain;
 mod machine;
 mod node;
@@ -13,6 +14,6 @@ mod watch;
 
 pub(crate) use machine::Op;
 pub use machine::{Answer, Command, File, Files, OPERATIONS};
-pub use store::{Ask, Guard, Outcome, Record, Storage, Told, Write};
+pub use store::{Ask, Guard, Outcome, Record, Refusal, Signature, Storage, Told, Write};
 pub(crate) use watch::Synced;
 pub use watch::{Found, Watch};

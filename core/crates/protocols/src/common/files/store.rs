@@ -40,8 +40,29 @@ pub struct Write {
     pub content: File,
 }
 
+/// The lock service's signature on the fencing tokens of a write. The cryptography is symbolic: a
+/// token that the service has granted is signed, and one that a client has invented is not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Signature {
+    /// The service has granted the tokens.
+    Valid,
+    /// The client has invented the tokens.
+    Missing,
+    /// The service issues no tokens, so there is nothing to sign.
+    NotNeeded,
+}
+
+/// Why the store refuses a fencing token.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// The token is stale.
+    Stale,
+    /// The token lacks the lock service's signature.
+    Unsigned,
+}
+
 /// A request to the store. `attempt` distinguishes the attempts of one operation.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ask {
     /// Reads files as the first half of a read-modify-write.
     Fetch {
@@ -60,6 +81,8 @@ pub enum Ask {
         attempt: u64,
         /// The files.
         writes: Rc<[Write]>,
+        /// The signature on their tokens.
+        signature: Signature,
     },
     /// Reads a file without a lock.
     Read {
@@ -71,7 +94,7 @@ pub enum Ask {
 }
 
 /// A reply from the store.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Told {
     /// The current contents of the fetched files.
     Fetched {
@@ -89,7 +112,7 @@ pub enum Told {
         /// The files' contents just after the write.
         files: Rc<[File]>,
     },
-    /// The request was refused because its fencing token is stale.
+    /// The request was refused because of its fencing token.
     Refused {
         /// The operation.
         id: RequestId,
@@ -99,6 +122,8 @@ pub enum Told {
         token: Token,
         /// The highest token that the store has seen for the file.
         seen: Token,
+        /// What is wrong with the token.
+        reason: Refusal,
     },
     /// A file has changed since it was read.
     Conflict {
@@ -286,7 +311,7 @@ impl Storage {
     pub fn on_ask(&mut self, ask: &Ask) -> Outcome {
         match ask {
             Ask::Fetch { id, attempt, files } => self.on_fetch(*id, *attempt, files),
-            Ask::Write { id, attempt, writes } => self.on_write(*id, *attempt, writes),
+            Ask::Write { id, attempt, writes, .. } => self.on_write(*id, *attempt, writes),
             Ask::Read { id, file } => Outcome {
                 told: Some(Told::Content { id: *id, file: self.file(file) }),
                 read: Some(self.place),
@@ -305,7 +330,8 @@ impl Storage {
     }
 
     fn refusal(&self, id: RequestId, attempt: u64, file: &str, token: Token) -> Outcome {
-        let told = Told::Refused { id, attempt, token, seen: self.highest(file) };
+        let seen = self.highest(file);
+        let told = Told::Refused { id, attempt, token, seen, reason: Refusal::Stale };
         Outcome { told: Some(told), ..Outcome::default() }
     }
 

@@ -1,6 +1,5 @@
 //! A client that invents a fencing token.
 
-use super::super::signature::Attempt;
 use super::{catalogue, event_lines};
 use crate::test_seeds::random_seeds;
 use crate::testing::play_unjudged;
@@ -42,16 +41,6 @@ fn signed_tokens_keep_every_edit_whenever_a_client_lies() {
             "{seed}"
         );
         assert_eq!(violated(&run), [""; 0], "seed {seed}");
-    }
-}
-
-#[test]
-fn no_attempt_number_looks_unsigned() {
-    let with_tries = |tries| Run::new(&format!("protocol lock\nset client-tries {tries}"));
-    assert!(with_tries(1_000).is_ok() && with_tries(1_001).is_err());
-    for (number, is_signed) in (1..=1_000).flat_map(|it| [(it, true), (it, false)]) {
-        let attempt = Attempt { number, is_signed };
-        assert_eq!(Attempt::from(u64::from(attempt)), attempt);
     }
 }
 
