@@ -4,7 +4,6 @@
 use super::declare::{Config, Event, Invariant};
 use super::record::Record;
 use super::server::Server;
-use super::space::is_refusal;
 use super::{Message, Node};
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
@@ -231,7 +230,7 @@ impl Checker<Node> for Invariants {
             match effect {
                 Effect::Write(_) => records += 1,
                 Effect::Mark(mark) if mark.event == Event::Refuse.index() => {}
-                Effect::Send { message: Message::Reply(id, answer), .. } if is_refusal(answer) => {
+                Effect::Send { message: Message::NoSpace(id), .. } => {
                     observed.refused.retain(|it| it.client != id.client);
                     observed.refused.push(*id);
                     self.examined.note(Invariant::Refusals.index());

@@ -36,9 +36,7 @@ impl Machine for NoHistory {
 
     fn operation_data(call: &Call, outcome: Option<&Outcome>) -> Option<OperationData> {
         let answer = outcome.and_then(|it| it.0.as_ref());
-        let data = call.command.operation_data(answer);
-        let is_refused = answer.is_some_and(super::space::is_refusal);
-        Some(if is_refused { data.with_outcome(Some(OperationOutcome::Failed)) } else { data })
+        Some(call.command.operation_data(answer))
     }
 }
 

@@ -3,6 +3,7 @@
 
 mod check;
 mod declare;
+mod digest;
 mod history;
 mod picture;
 mod record;
@@ -24,22 +25,35 @@ use server::Server;
 /// The protocol.
 pub struct WriteAheadLog;
 
-messages! {
-    /// What a client and its server send each other.
-    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-    pub enum Message {
-        Request(RequestId, Command) = message("request", Symbol::Request, "request"),
-        Reply(RequestId, Answer) = message("reply", Symbol::Reply, "reply"),
+/// What a client and its server send each other.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Message {
+    /// A client's read or write.
+    Request(RequestId, Command),
+    /// The result of a request.
+    Reply(RequestId, Answer),
+    /// The error reply to a write that does not fit on the disk.
+    NoSpace(RequestId),
+}
+
+message_kinds! {
+    /// The kinds of message.
+    pub enum Kind {
+        Request = message("request", Symbol::Request, "request"),
+        Reply = message("reply", Symbol::Reply, "reply"),
     }
 }
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        Kind::of(self).index()
+        match self {
+            Message::Request(..) => Kind::Request.index(),
+            Message::Reply(..) | Message::NoSpace(_) => Kind::Reply.index(),
+        }
     }
 
     fn number(&self) -> u64 {
-        let (Message::Request(id, _) | Message::Reply(id, _)) = self;
+        let (Message::Request(id, _) | Message::Reply(id, _) | Message::NoSpace(id)) = self;
         id.number
     }
 }
@@ -83,12 +97,14 @@ impl ClientProtocol for Node {
     }
 
     fn reply(message: &Message) -> Option<(RequestId, ClientReply<Outcome>)> {
-        let Message::Reply(id, answer) = message else { return None };
-        if space::is_refusal(answer) {
+        match message {
+            Message::Reply(id, answer) => {
+                Some((*id, ClientReply::Result(Outcome(Some(answer.clone())))))
+            }
             // There is no other server, so the client pauses and tries again.
-            return Some((*id, ClientReply::Elsewhere(None)));
+            Message::NoSpace(id) => Some((*id, ClientReply::Elsewhere(None))),
+            _ => None,
         }
-        Some((*id, ClientReply::Result(Outcome(Some(answer.clone())))))
     }
 }
 

@@ -221,7 +221,7 @@ impl Server {
         if self.is_read_only || !fits && self.config.rules.is_on(Rule::RefuseWhenFull) {
             self.is_read_only = true;
             cx.event(Event::Refuse).peer(id.client).emit();
-            cx.send(id.client, Message::Reply(id, space::refusal()), WriteId::NONE);
+            cx.send(id.client, Message::NoSpace(id), WriteId::NONE);
             return self.review_space(cx);
         }
         self.last_lsn += 1;

@@ -4,20 +4,6 @@
 use super::Node;
 use super::declare::Config;
 use crate::kit::*;
-use crate::machine::Answer;
-
-const NO_SPACE: &str = "no space";
-
-/// The reply to a write that does not fit. The released message has no variant for an error, but no
-/// write is ever answered with a value, so this one cannot be mistaken for a result.
-pub(super) fn refusal() -> Answer {
-    Answer::Value(Some(NO_SPACE.into()))
-}
-
-/// No stored value has a space in it, so a read cannot return this either.
-pub(super) fn is_refusal(answer: &Answer) -> bool {
-    matches!(answer, Answer::Value(Some(text)) if &**text == NO_SPACE)
-}
 
 impl Config {
     /// How many more records fit beside this many of the server's own.

@@ -65,6 +65,7 @@ pub(super) fn label(message: &Message) -> Chip {
             Chip::outlined(brief(command.to_string())).colour(colour(command.key()))
         }
         Message::Reply(_, answer) => Chip::outlined(brief(answer.to_string())),
+        Message::NoSpace(_) => Chip::outlined("no space"),
     }
 }
 
