@@ -2,8 +2,8 @@
 
 use super::declare::{Event, State};
 use super::schema::Addition;
-use super::wire::{ENCODED, VALUE_MAX};
-use super::{Call, Config, Key, Message, Node, Record, Rule, Timer, Total};
+use super::wire::{Bytes, VALUE_MAX};
+use super::{Call, Config, Key, Message, Method, Node, Payload, Record, Rule, Timer, Total};
 use crate::kit::*;
 use alloc::format;
 
@@ -19,7 +19,7 @@ pub struct Client {
     pub last: Option<(Call, Total)>,
     queue: Vec<(RequestId, Call)>,
     /// The version and bytes of its latest addition. A retry repeats them, even after an upgrade.
-    pub(super) encoded: Option<(u8, u64)>,
+    pub(super) encoded: Option<(u8, Bytes)>,
     /// Set to the operation's ID if the latest reply was a rejection.
     pub(super) rejected: Option<RequestId>,
 }
@@ -61,18 +61,19 @@ impl Actor<Node> for Client {
     }
 
     fn on_message(&mut self, _from: NodeId, message: &Message, cx: &mut Context<Node>) {
-        let (id, Message::Reply { total, .. }) = (message.id(), message) else { return };
-        let Some((_, call, _)) = self.open.filter(|(open, ..)| *open == id) else {
-            return; // a duplicate, or a reply that came too late
-        };
-        self.rejected = message.is_rejection().then_some(id);
-        if message.is_rejection() {
+        let Some((open, call, _)) = self.open else { return };
+        match *message {
+            Message::Reply { id, total } if id == open => {
+                (self.last, self.rejected) = (Some((call, total)), None);
+                cx.reply(id, total, WriteId::NONE);
+            }
             // A retry would repeat the same bytes. Another copy of them may still be accepted by a
             // different version, so the outcome of the operation is unknown.
-            cx.give_up(id);
-        } else {
-            self.last = Some((call, *total));
-            cx.reply(id, *total, WriteId::NONE);
+            Message::Rejected { id } if id == open => {
+                self.rejected = Some(id);
+                cx.give_up(id);
+            }
+            _ => return, // a duplicate, or a reply that came too late
         }
         self.next(cx);
     }
@@ -112,23 +113,27 @@ impl Client {
             cx.event(Event::Retry).peer(self.server).index(u64::from(attempt)).emit();
         }
         let key = self.config.keys.then(|| self.key(id, attempt));
-        let (attempt, call) = match self.encode(call, attempt) {
-            Some(packed) => (attempt | ENCODED, Call::Add(packed)),
-            None => (attempt, call),
+        let method = match call {
+            Call::Add(amount) => Method::Add(self.payload(amount, attempt)),
+            Call::Read => Method::Read,
         };
-        cx.send(self.server, Message::Request { id, attempt, key, call }, WriteId::NONE);
+        cx.send(self.server, Message::Request { id, attempt, key, method }, WriteId::NONE);
         cx.set_timer(Timer::Patience, self.config.timeout_us);
     }
 
-    /// The bytes of an addition, if requests are encoded.
-    fn encode(&mut self, call: Call, attempt: u32) -> Option<u64> {
-        let (schema, Call::Add(amount)) = (self.config.schema()?, call) else { return None };
-        if attempt == 1 {
+    /// The argument of an addition. If requests are encoded, only the first attempt encodes it.
+    fn payload(&mut self, amount: u64, attempt: u32) -> Payload {
+        if let Some(schema) = self.config.schema()
+            && attempt == 1
+        {
             let (amount, tip) = (Some(amount), Some(self.config.tip));
-            let packed = schema.write(&Addition { amount, tip, unknown: Vec::new() });
-            self.encoded = Some((schema.version, packed));
+            let bytes = schema.write(&Addition { amount, tip, unknown: Vec::new() });
+            self.encoded = Some((schema.version, bytes));
         }
-        self.encoded.map(|(_, packed)| packed)
+        match &self.encoded {
+            Some((_, bytes)) => Payload::Encoded(bytes.clone()),
+            None => Payload::Plain(amount),
+        }
     }
 
     /// The idempotency key. Without bugs it is unique to this client and operation, and the same

@@ -1,6 +1,6 @@
 //! The messages, disk records and client operations.
 
-use super::wire::{self, ENCODED, REJECTED};
+use super::wire::Bytes;
 use crate::kit::*;
 use core::fmt::{self, Display};
 
@@ -70,73 +70,70 @@ pub struct Key {
     pub number: u64,
 }
 
-messages! {
-    /// A message between a client and its server.
-    #[derive(Clone, PartialEq, Eq, Hash)]
-    pub enum Message {
-        /// `attempt` counts from 1 and is only for display. The key identifies a retry. With
-        /// `set encoding protobuf`, an addition has its bytes in place of its amount, and the top
-        /// bit of `attempt` is set.
-        Request { id: RequestId, attempt: u32, key: Option<Key>, call: Call } =
-            message("request", Symbol::Request, "request"),
-        /// If the server rejects an addition, the top bit of the request number is set.
-        Reply { id: RequestId, total: Total } = message("reply", Symbol::Reply, "reply"),
-    }
+/// The argument of an addition, as it travels and as it is stored.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Payload {
+    /// The amount to add.
+    Plain(u64),
+    /// With `set encoding protobuf`: the amount and any other fields, as bytes.
+    Encoded(Bytes),
 }
 
-impl Message {
-    /// The error reply to a request that the server cannot accept.
-    pub(super) fn rejection(id: RequestId) -> Message {
-        Message::Reply { id: RequestId { number: id.number | REJECTED, ..id }, total: Total(0) }
-    }
-
-    pub(super) fn is_rejection(&self) -> bool {
-        matches!(self, Message::Reply { id, .. } if id.number & REJECTED != 0)
-    }
-
-    /// The ID of the operation that this request or reply belongs to.
-    pub(super) fn id(&self) -> RequestId {
-        let (Message::Request { id, .. } | Message::Reply { id, .. }) = *self;
-        RequestId { number: id.number & !REJECTED, ..id }
-    }
-
-    /// The bytes of an addition, if it is one and is encoded.
-    pub(super) fn encoded(&self) -> Option<u64> {
-        match *self {
-            Message::Request { attempt, call: Call::Add(packed), .. } => {
-                (attempt & ENCODED != 0).then_some(packed)
-            }
-            _ => None,
-        }
-    }
+/// What a request asks of the server.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Method {
+    /// Adds to the counter.
+    Add(Payload),
+    /// Reads the counter.
+    Read,
 }
 
-/// Counterexamples print messages, so this shows what the spare bits mean instead of their value.
-impl fmt::Debug for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Request { id, attempt, key, call } => {
-                let mut request = f.debug_struct("Request");
-                request.field("id", id).field("attempt", &(attempt & !ENCODED)).field("key", key);
-                match self.encoded() {
-                    Some(packed) => request.field("bytes", &wire::hex(packed)).finish(),
-                    None => request.field("call", call).finish(),
-                }
-            }
-            _ if self.is_rejection() => f.debug_struct("Rejected").field("id", &self.id()).finish(),
-            Message::Reply { id, total } => {
-                f.debug_struct("Reply").field("id", id).field("total", total).finish()
-            }
-        }
+/// A message between a client and its server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Message {
+    /// One attempt at an operation.
+    Request {
+        /// The operation.
+        id: RequestId,
+        /// The number of the attempt, from 1. It is only for display.
+        attempt: u32,
+        /// The idempotency key, which identifies a retry.
+        key: Option<Key>,
+        /// What the server should do.
+        method: Method,
+    },
+    /// The result of an operation.
+    Reply {
+        /// The operation.
+        id: RequestId,
+        /// The counter's value after it.
+        total: Total,
+    },
+    /// The error reply to an addition that the server cannot accept.
+    Rejected {
+        /// The operation.
+        id: RequestId,
+    },
+}
+
+message_kinds! {
+    pub enum Kind {
+        Request = message("request", Symbol::Request, "request"),
+        Reply = message("reply", Symbol::Reply, "reply"),
     }
 }
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        Kind::of(self).index()
+        match self {
+            Message::Request { .. } => Kind::Request.index(),
+            Message::Reply { .. } | Message::Rejected { .. } => Kind::Reply.index(),
+        }
     }
     fn number(&self) -> u64 {
-        self.id().number
+        let (Message::Request { id, .. } | Message::Reply { id, .. } | Message::Rejected { id }) =
+            self;
+        id.number
     }
 }
 
@@ -147,8 +144,8 @@ pub enum Record {
     Effect {
         /// The operation's ID. Only the checks read it.
         id: RequestId,
-        /// The amount added. With `set encoding protobuf`, the bytes of the addition.
-        amount: u64,
+        /// What was added.
+        payload: Payload,
         /// The counter's new value.
         total: Total,
         /// The key, if it is stored with the effect.

@@ -13,6 +13,7 @@ mod check;
 mod client;
 mod compatibility;
 mod declare;
+mod digest;
 mod explain;
 mod message;
 mod picture;
@@ -26,8 +27,9 @@ mod tests;
 mod wire;
 
 pub use declare::Config;
-pub use message::{Call, Counter, Key, Message, Record, Total};
+pub use message::{Call, Counter, Key, Message, Method, Payload, Record, Total};
 pub use rules::{Rule, Rules};
+pub use wire::Bytes;
 
 use crate::common::checks::deferred::judge_so_far;
 use crate::common::checks::remains::as_concluded;

@@ -3,7 +3,7 @@
 //! Version 1 of an addition has `amount = 1`. Version 2 adds `tip = 2`, of which its servers keep a
 //! separate total.
 
-use super::wire::{self, WireField};
+use super::wire::{self, Bytes, WireField};
 use super::{Config, Rule, Rules};
 use crate::kit::*;
 
@@ -39,16 +39,16 @@ impl Config {
 
 impl Schema {
     /// Leaves out the tip if this version has none.
-    pub fn write(self, addition: &Addition) -> u64 {
+    pub fn write(self, addition: &Addition) -> Bytes {
         let field = |number, value| Some(WireField { number: number?, value: value? });
         let known = [field(Some(self.amount), addition.amount), field(self.tip, addition.tip)];
         let unknown = addition.unknown.iter().filter(|_| self.rules.is_on(Rule::KeepUnknown));
         wire::encode(known.into_iter().flatten().chain(unknown.copied()))
     }
 
-    pub fn read(self, packed: u64) -> Addition {
+    pub fn read(self, bytes: &Bytes) -> Addition {
         let mut addition = Addition::default();
-        for field in wire::decode(packed) {
+        for field in wire::decode(bytes) {
             match field.number {
                 number if number == self.amount => addition.amount = Some(field.value),
                 number if Some(number) == self.tip => addition.tip = Some(field.value),

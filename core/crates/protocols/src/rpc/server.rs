@@ -3,8 +3,9 @@
 //! Cowling 2012, §4.1). That suffices because a client has only one operation outstanding.
 
 use super::declare::{Event, State};
-use super::wire;
-use super::{Call, Config, Key, Message, Node, Record, Rule, Timer, Total};
+use super::schema::Addition;
+use super::wire::Bytes;
+use super::{Config, Key, Message, Method, Node, Payload, Record, Rule, Timer, Total};
 use crate::kit::*;
 
 /// An entry in the idempotency table: a client's latest operation and its reply.
@@ -39,9 +40,9 @@ pub struct Server {
     /// All writes up to this one have been synced.
     pub durable: WriteId,
     /// If requests are encoded, the bytes that it has stored for each of `effects`.
-    pub(super) stored: Vec<u64>,
+    pub(super) stored: Vec<Bytes>,
     /// The bytes of the latest addition that it has read.
-    pub(super) received: Option<u64>,
+    pub(super) received: Option<Bytes>,
     /// The tips that its version finds in `stored`.
     tips: u64,
 }
@@ -63,8 +64,8 @@ impl Actor<Node> for Server {
             tips: 0,
         };
         server.durable = replay(disk, |record, write| match *record {
-            Record::Effect { amount, total, key, .. } => {
-                server.note_effect(amount, total, write);
+            Record::Effect { ref payload, total, key, .. } => {
+                server.note_effect(payload, total, write);
                 if let Some(key) = key {
                     server.remember(Entry { key, total });
                 }
@@ -78,19 +79,19 @@ impl Actor<Node> for Server {
     fn reconfigure(&mut self, config: &Rc<Config>, cx: &mut Context<Node>) {
         let before = core::mem::replace(&mut self.config, config.clone());
         if let Some(schema) = config.schema().filter(|it| it.version != before.version) {
-            self.tips = self.stored.iter().filter_map(|it| schema.read(*it).tip).sum();
+            self.tips = self.stored.iter().filter_map(|it| schema.read(it).tip).sum();
             self.received = None;
             cx.event(Event::NewVersion).index(schema.version.into()).emit();
         }
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
-        let Message::Request { id, key, call, .. } = *message else { return };
+        let Message::Request { id, key, ref method, .. } = *message else { return };
         let total = match self.known(key) {
-            Known::New if call != Call::Read && !self.accepts(id, message.encoded(), cx) => {
-                return cx.send(from, Message::rejection(id), WriteId::NONE);
+            Known::New if !self.accepts(id, method, cx) => {
+                return cx.send(from, Message::Rejected { id }, WriteId::NONE);
             }
-            Known::New => self.execute(from, id, key, call, cx),
+            Known::New => self.execute(from, id, key, method, cx),
             Known::Done(total) => {
                 cx.event(Event::Repeat).peer(from).index(id.number).emit();
                 total
@@ -121,12 +122,12 @@ impl Actor<Node> for Server {
         if !self.config.is_encoded {
             return fields;
         }
-        let hex = |packed: Option<u64>| packed.map_or("nothing".into(), wire::hex);
+        let hex = |bytes: Option<&Bytes>| bytes.map_or("nothing".into(), Bytes::to_string);
         fields
             .field("version", self.config.version)
             .field("tips", self.tips().map_or("unknown".into(), |it| it.to_string()))
-            .field("received", hex(self.received))
-            .field("stored", hex(self.stored.last().copied()))
+            .field("received", hex(self.received.as_ref()))
+            .field("stored", hex(self.stored.last()))
     }
 
     /// One cell for each time that an operation took effect.
@@ -151,13 +152,16 @@ impl Server {
         self.config.schema()?.tip.map(|_| self.tips)
     }
 
-    /// Parses an addition, which must have the server's own encoding.
-    fn accepts(&mut self, id: RequestId, encoded: Option<u64>, cx: &mut Context<Node>) -> bool {
-        let (Some(schema), Some(packed)) = (self.config.schema(), encoded) else {
-            return self.config.is_encoded == encoded.is_some();
+    /// Whether it can execute a request. An addition must have the server's own encoding.
+    fn accepts(&mut self, id: RequestId, method: &Method, cx: &mut Context<Node>) -> bool {
+        let Method::Add(payload) = method else { return true };
+        let (schema, bytes) = match (self.config.schema(), payload) {
+            (Some(schema), Payload::Encoded(bytes)) => (schema, bytes),
+            (None, Payload::Plain(_)) => return true,
+            (Some(_), Payload::Plain(_)) | (None, Payload::Encoded(_)) => return false,
         };
-        let addition = schema.read(packed);
-        self.received = Some(packed);
+        let addition = schema.read(bytes);
+        self.received = Some(bytes.clone());
         if !schema.accepts(&addition) {
             let is_unknown = !addition.unknown.is_empty();
             let event = if is_unknown { Event::RejectUnknown } else { Event::RejectMissing };
@@ -172,17 +176,25 @@ impl Server {
         true
     }
 
-    /// `stored` is the record's amount, or its bytes.
-    fn note_effect(&mut self, stored: u64, total: Total, write: WriteId) {
-        let mut amount = stored;
-        if let Some(schema) = self.config.schema() {
-            let addition = schema.read(stored);
-            self.tips += addition.tip.unwrap_or(0);
-            self.stored.push(stored);
-            amount = addition.amount.unwrap_or(0);
+    /// An addition as the server's version understands it.
+    fn read(&self, payload: &Payload) -> Addition {
+        match payload {
+            Payload::Plain(amount) => Addition { amount: Some(*amount), ..Addition::default() },
+            Payload::Encoded(bytes) => {
+                self.config.schema().map(|schema| schema.read(bytes)).unwrap_or_default()
+            }
         }
+    }
+
+    /// Applies an addition that is on the disk.
+    fn note_effect(&mut self, payload: &Payload, total: Total, write: WriteId) {
+        let addition = self.read(payload);
+        if let Payload::Encoded(bytes) = payload {
+            self.stored.push(bytes.clone());
+        }
+        self.tips += addition.tip.unwrap_or(0);
         self.total = total;
-        self.effects.push((amount, total, write));
+        self.effects.push((addition.amount.unwrap_or(0), total, write));
     }
 
     fn known(&self, key: Option<Key>) -> Known {
@@ -200,24 +212,26 @@ impl Server {
         from: NodeId,
         id: RequestId,
         key: Option<Key>,
-        call: Call,
+        method: &Method,
         cx: &mut Context<Node>,
     ) -> Total {
         cx.event(Event::Execute).peer(from).index(id.number).emit();
-        let Call::Add(sent) = call else { return self.total };
-        let (added, amount) = self.config.schema().map_or((sent, sent), |schema| {
-            let addition = schema.read(sent);
-            (addition.amount.unwrap_or(0), schema.write(&addition))
-        });
-        let total = Total(self.total.0.saturating_add(added));
+        let Method::Add(sent) = method else { return self.total };
+        let addition = self.read(sent);
+        let total = Total(self.total.0.saturating_add(addition.amount.unwrap_or(0)));
+        // The server stores its own encoding of what it has read, not the bytes that it received.
+        let payload = match self.config.schema() {
+            Some(schema) => Payload::Encoded(schema.write(&addition)),
+            None => sent.clone(),
+        };
         let rules = self.config.rules;
         let stored = key.filter(|_| rules.is_on(Rule::TableOnDisk));
         let with = stored.filter(|_| rules.is_on(Rule::OneRecord));
-        let write = cx.write(Record::Effect { id, amount, total, key: with });
+        let write = cx.write(Record::Effect { id, payload: payload.clone(), total, key: with });
         if let (Some(key), None) = (stored, with) {
             cx.write(Record::Entry { key, total });
         }
-        self.note_effect(amount, total, write);
+        self.note_effect(&payload, total, write);
         if let Some(key) = key {
             self.remember(Entry { key, total });
         }

@@ -12,7 +12,7 @@ use super::client::{Client, TRIES_MAX};
 use super::declare::Invariant;
 use super::message::Kind;
 use super::server::Server;
-use super::{Key, Message, Node, Rpc, Rule};
+use super::{Call, Key, Message, Method, Node, Payload, Rpc, Rule};
 use crate::common::pictures::operations;
 use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Figure, Note, Part};
@@ -68,13 +68,18 @@ fn key_text(key: Key) -> String {
 }
 
 pub(super) fn label(message: &Message) -> Chip {
-    if let Some(packed) = message.encoded() {
-        return Chip::outlined(versions::fields_text(packed));
-    }
     Chip::outlined(match message {
-        _ if message.is_rejection() => "rejected".into(),
-        Message::Request { call, key: Some(key), .. } => format!("{call}, {}", key_text(*key)),
-        Message::Request { call, .. } => call.to_string(),
+        Message::Request { method, key, .. } => {
+            let call = match method {
+                Method::Add(Payload::Encoded(bytes)) => {
+                    return Chip::outlined(versions::fields_text(bytes));
+                }
+                Method::Add(Payload::Plain(amount)) => Call::Add(*amount),
+                Method::Read => Call::Read,
+            };
+            key.map_or_else(|| call.to_string(), |key| format!("{call}, {}", key_text(key)))
+        }
+        Message::Rejected { .. } => "rejected".into(),
         Message::Reply { total, .. } => format!("reply {total}"),
     })
 }

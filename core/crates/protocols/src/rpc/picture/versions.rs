@@ -2,7 +2,7 @@
 
 use super::super::declare::Invariant;
 use super::super::schema::{Addition, Schema};
-use super::super::wire;
+use super::super::wire::{self, Bytes};
 use super::{View, client, server, storage};
 use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Figure, Note, Part};
@@ -13,9 +13,9 @@ use alloc::format;
 const RECORDS_MAX: usize = 3;
 
 /// An addition as it travels or is stored, such as "#1=150 #2=5".
-pub(super) fn fields_text(packed: u64) -> String {
+pub(super) fn fields_text(bytes: &Bytes) -> String {
     let text = |it: &wire::WireField| format!("#{}={}", it.number, it.value);
-    let fields: Vec<String> = wire::decode(packed).iter().map(text).collect();
+    let fields: Vec<String> = wire::decode(bytes).iter().map(text).collect();
     if fields.is_empty() { "no fields".into() } else { fields.join(" ") }
 }
 
@@ -50,8 +50,8 @@ fn frame(role: &str, id: NodeId, schema: Schema) -> Part {
 
 fn client_part(view: &View, id: NodeId) -> Option<Part> {
     let schema = view.config_of(id).schema()?;
-    let sent = client(view, id).and_then(|it| it.encoded).filter(|it| it.0 == schema.version);
-    let addition = sent.map(|(_, packed)| schema.read(packed));
+    let sent = client(view, id).and_then(|it| it.encoded.as_ref()).filter(|it| it.0 == schema.version);
+    let addition = sent.map(|(_, bytes)| schema.read(bytes));
     let cells = Part::row().with_all(fields(schema, addition.as_ref(), false));
     let is_rejected = client(view, id).is_some_and(|it| it.rejected.is_some() && it.open.is_none());
     let frame = frame("Client", id, schema).subtitle(if is_rejected { "rejected" } else { "" });
@@ -65,7 +65,7 @@ fn is_finding(view: &View, check: Invariant, id: NodeId) -> bool {
 fn server_part(view: &View, past: &Past, id: NodeId) -> Option<Part> {
     let (schema, server) = (view.config_of(id).schema()?, server(view, id));
     let name = |part| storage::name(view, id, part);
-    let addition = server.and_then(|it| it.received).map(|packed| schema.read(packed));
+    let addition = server.and_then(|it| it.received.as_ref()).map(|bytes| schema.read(bytes));
     let is_misread = is_finding(view, Invariant::SameMeaning, id);
     let cells = Part::row().with_all(fields(schema, addition.as_ref(), is_misread));
     let request = Part::area("Last request").named(name("request")).with(cells);
@@ -79,9 +79,9 @@ fn server_part(view: &View, past: &Past, id: NodeId) -> Option<Part> {
         Part::row().with(storage::counter_cell(view, past, id).title("Counter")).with_all(tips);
     let records = server.into_iter().flat_map(|server| {
         let stored = server.stored.iter().zip(&server.effects);
-        stored.skip(server.stored.len().saturating_sub(RECORDS_MAX)).map(|(packed, effect)| {
+        stored.skip(server.stored.len().saturating_sub(RECORDS_MAX)).map(|(bytes, effect)| {
             let fill = if effect.2 <= server.durable { Fill::Settled } else { Fill::Held };
-            Part::cell(Chip::new(fill, fields_text(*packed))).small()
+            Part::cell(Chip::new(fill, fields_text(bytes))).small()
         })
     });
     let empty = Chip::plain(if server.is_some() { "empty" } else { "unavailable" });

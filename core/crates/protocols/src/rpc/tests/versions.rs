@@ -1,7 +1,7 @@
 //! Two versions of the interface: the bytes, and upgrades in every order.
 
-use crate::kit::{NodeId, RequestId, TraceEventKind, Wire};
-use crate::rpc::{Call, Message, Rule, Total, wire};
+use crate::kit::TraceEventKind;
+use crate::rpc::{Rule, wire};
 use crate::testing::{diagram_after, field, play, random_runs_find, violated};
 use alloc::format;
 use alloc::vec::Vec;
@@ -96,18 +96,4 @@ fn a_rejected_client_learns_it_in_one_round_trip_and_does_not_retry() {
         run.seek(11_000);
         assert_eq!(field(&run, "c1", "answered"), "rejected", "{lines}");
     }
-}
-
-#[test]
-fn messages_print_what_their_spare_bits_mean() {
-    let id = RequestId { client: NodeId(1), number: 3 };
-    let request = |attempt, amount| {
-        format!("{:?}", Message::Request { id, attempt, key: None, call: Call::Add(amount) })
-    };
-    let start = format!("Request {{ id: {id:?}, attempt: 2, key: None");
-    assert_eq!(request(2, 150), format!("{start}, call: Add(150) }}"));
-    assert_eq!(request(2 | wire::ENCODED, 0x01_96_08), format!("{start}, bytes: \"08 96 01\" }}"));
-    assert_eq!(format!("{:?}", Message::rejection(id)), format!("Rejected {{ id: {id:?} }}"));
-    assert_eq!(Message::rejection(id).number(), 3);
-    assert!(!Message::Reply { id, total: Total(u64::MAX) }.is_rejection());
 }
