@@ -5,7 +5,7 @@
 use super::declare::State;
 use super::message::{Message, Record};
 use super::object::{Dot, Object, Seen};
-use super::{Config, FullConfig, Node, Timer, wire};
+use super::{Config, Node, Timer};
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use litemap::LiteMap;
@@ -32,49 +32,14 @@ pub struct Client {
 impl Actor<Node> for Client {
     const ROLE: Role = Role::Client;
 
-    fn boot(config: &Rc<FullConfig>, _: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
-        Ok(Client::new(&config.base, first_server(cx, &config.first_servers, 0)))
-    }
-
-    fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
-        Client::on_request(self, id, command, cx);
-    }
-
-    fn on_message(&mut self, _from: NodeId, message: &wire::Message, cx: &mut Context) {
-        if let wire::Message::Register(message) = message {
-            Client::on_message(self, message, cx);
-        }
-    }
-
-    fn on_timer(&mut self, _timer: Timer, cx: &mut Context) {
-        self.on_retry(cx);
-    }
-
-    fn status(&self) -> NodeStatus {
-        State::Client.status()
-    }
-
-    fn inspect(&self) -> Inspection<Timer> {
-        let answer = self.answer.as_ref().map_or("none".to_string(), Answer::to_string);
-        Inspection::default().field("speaks to", server_name(self.target)).field("answer", answer)
-    }
-
-    fn heap_size(&self, _later: Option<&Self>) -> usize {
-        let told = self.told.as_ref().map_or(0, |(_, object)| object.bytes());
-        size_of_val(&*self.queue) + self.seen.len() * size_of::<(Text, Seen)>() + told
-    }
-}
-
-impl Client {
-    /// Creates a client that uses `target` as its coordinator.
-    pub fn new(config: &Rc<Config>, target: NodeId) -> Client {
-        let config = config.clone();
+    fn boot(config: &Rc<Config>, _: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
+        let (config, target) = (config.clone(), first_server(cx, &config.first_servers, 0));
         let (seen, queue) = (LiteMap::new(), Vec::new());
-        Client { config, target, seen, open: None, told: None, answer: None, tries: 0, queue }
+        Ok(Client { config, target, seen, open: None, told: None, answer: None, tries: 0, queue })
     }
 
     /// Queues an operation, and starts it if the client is idle.
-    pub fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
+    fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
         self.queue.push((id, command.clone()));
         if self.open.is_none() {
             self.start_next(cx);
@@ -82,7 +47,7 @@ impl Client {
     }
 
     /// Completes the current operation when the coordinator's reply arrives.
-    pub fn on_message(&mut self, message: &Message, cx: &mut Context) {
+    fn on_message(&mut self, _from: NodeId, message: &Message, cx: &mut Context) {
         let (id, dot, object) = match message {
             Message::Written(id, dot, object) => (id, Some(*dot), object),
             Message::Found(id, object) => (id, None, object),
@@ -101,17 +66,9 @@ impl Client {
         self.start_next(cx);
     }
 
-    /// Adds the object's versions to the key's context, so that the next write supersedes them.
-    fn update_context(&mut self, key: &Text, object: &Object) {
-        match self.seen.get_mut(key) {
-            Some(seen) => seen.merge(&object.context()),
-            None => drop(self.seen.insert(key.clone(), object.context())),
-        }
-    }
-
     /// Retries at the next server, or gives up with an unknown outcome. Either way the client
     /// switches coordinator, because the silent one may be down.
-    pub fn on_retry(&mut self, cx: &mut Context) {
+    fn on_timer(&mut self, _timer: Timer, cx: &mut Context) {
         let Some((id, _)) = &self.open else { return };
         self.target = NodeId((self.target.0 + 1) % cx.servers().max(1));
         if self.tries >= self.config.tries {
@@ -121,6 +78,30 @@ impl Client {
             return;
         }
         self.ask(cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        State::Client.status()
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let answer = self.answer.as_ref().map_or("none".to_string(), Answer::to_string);
+        Inspection::default().field("speaks to", server_name(self.target)).field("answer", answer)
+    }
+
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
+        let told = self.told.as_ref().map_or(0, |(_, object)| object.bytes());
+        size_of_val(&*self.queue) + self.seen.len() * size_of::<(Text, Seen)>() + told
+    }
+}
+
+impl Client {
+    /// Adds the object's versions to the key's context, so that the next write supersedes them.
+    fn update_context(&mut self, key: &Text, object: &Object) {
+        match self.seen.get_mut(key) {
+            Some(seen) => seen.merge(&object.context()),
+            None => drop(self.seen.insert(key.clone(), object.context())),
+        }
     }
 
     fn start_next(&mut self, cx: &mut Context) {
@@ -142,7 +123,7 @@ impl Client {
             command => Message::Get(*id, command.key().clone()),
         };
         self.tries += 1;
-        cx.send(self.target, message.into(), WriteId::NONE);
+        cx.send(self.target, message, WriteId::NONE);
         cx.set_timer(Timer::Retry, self.config.retry_us);
     }
 }

@@ -1,13 +1,12 @@
 //! What the protocol declares: parameters, states, events, checks and promises.
 //! Section numbers refer to the Dynamo paper.
 
-use super::wire::Kind;
-use super::{Config, Rule, Rules};
+use super::message::Kind;
+use super::{Rule, Rules};
 use crate::kit::Field::{Index, Node, To, Value};
 use crate::kit::Scale::Fixed;
 use crate::kit::Synchrony::Asynchronous;
 use crate::kit::*;
-use core::ops::Deref;
 
 choices! {
     /// Whose replies count towards a quorum.
@@ -33,89 +32,42 @@ choices! {
     }
 }
 
-/// The default depth of a Merkle tree.
-const TREE_DEPTH: u8 = 4;
-
 config! {
-    struct Parameters {
-        n: u16 = count("n", 3, 1..=100, "How many servers store each key."),
-        r: u16 = count("r", 0, 0..=100,
+    /// The parameters and rules of a run.
+    #[derive(Clone, Debug, Hash)]
+    pub struct Config {
+        pub(super) rules: Rules,
+        pub(super) replicas: u16 = count("n", 3, 1..=100, "How many servers store each key."),
+        pub(super) read_quorum: u16 = count("r", 0, 0..=100,
             "How many replicas must answer a read; 0 means a majority of N."),
-        w: u16 = count("w", 0, 0..=100,
+        pub(super) write_quorum: u16 = count("w", 0, 0..=100,
             "How many replicas must store a write; 0 means a majority of N."),
-        quorum: Quorum = choice("quorum", Quorum::TABLE,
+        pub(super) quorum: Quorum = choice("quorum", Quorum::TABLE,
             "Whose replies count: the key's N replicas, with R raised until R + W > N; the same \
              replicas, with R and W as set; or the first N servers that reply."),
-        last_write_wins: bool = choice("conflicts", &["siblings", "last-write-wins"],
+        pub(super) last_write_wins: bool = choice("conflicts", &["siblings", "last-write-wins"],
             "What happens to concurrent versions of a key."),
-        no_read_repair: bool = choice("read-repair", &["on", "off"],
+        pub(super) no_read_repair: bool = choice("read-repair", &["on", "off"],
             "Whether a read brings stale replicas up to date."),
-        anti_entropy: AntiEntropy = choice("anti-entropy", AntiEntropy::TABLE,
+        pub(super) anti_entropy: AntiEntropy = choice("anti-entropy", AntiEntropy::TABLE,
             "How replicas compare their data in the background: by sending all keys, not at all, \
              or by Merkle trees."),
-        silence_us: u64 = duration("silence", ms(100), ms(1)..=secs(60), Fixed,
+        pub(super) silence_us: u64 = duration("silence", ms(100), ms(1)..=secs(60), Fixed,
             "How long a coordinator waits for a replica before it tries a fallback server. It \
              waits at least four times as long for the whole request."),
-        handoff_us: u64 = duration("hand-off", ms(200), ms(1)..=secs(60), Fixed,
+        pub(super) handoff_us: u64 = duration("hand-off", ms(200), ms(1)..=secs(60), Fixed,
             "The interval between attempts at hinted handoff."),
-        compare_us: u64 = duration("compare", ms(500), ms(1)..=secs(60), Fixed,
+        pub(super) compare_us: u64 = duration("compare", ms(500), ms(1)..=secs(60), Fixed,
             "The interval between a server's rounds of anti-entropy."),
-        retry_us: u64 = client_timeout(ms(500)).at_most(secs(600))
+        pub(super) retry_us: u64 = client_timeout(ms(500)).at_most(secs(600))
             .about("How long a client waits for a reply."),
-        tries: u32 = client_tries(1).about(
+        pub(super) tries: u32 = client_tries(1).about(
             "How many attempts a client makes, each at another server. A retry may write twice."),
-        resolution_us: u64 = duration("resolution", 1, 1..=secs(60), Fixed,
+        pub(super) resolution_us: u64 = duration("resolution", 1, 1..=secs(60), Fixed,
             "The resolution of timestamps: times within one such step are equal."),
-        tree_depth: u8 = count("tree-depth", TREE_DEPTH as u64, 0..=10,
+        pub(super) tree_depth: u8 = count("tree-depth", 4, 0..=10,
             "The number of levels below the root of a Merkle tree. Depth 10 gives 1,024 leaves."),
-    }
-}
-
-/// A [`Config`] together with the settings for Merkle trees.
-#[derive(Clone, Debug, Hash)]
-pub struct FullConfig {
-    pub(super) base: Rc<Config>,
-    pub(super) uses_trees: bool,
-    pub(super) tree_depth: u8,
-}
-
-impl Deref for FullConfig {
-    type Target = Config;
-
-    fn deref(&self) -> &Config {
-        &self.base
-    }
-}
-
-/// Anti-entropy, if it is on, sends all keys.
-impl From<Rc<Config>> for FullConfig {
-    fn from(base: Rc<Config>) -> FullConfig {
-        FullConfig { base, uses_trees: false, tree_depth: TREE_DEPTH }
-    }
-}
-
-impl Settings for FullConfig {
-    const PARAMS: &'static [Param] = Parameters::PARAMS;
-
-    fn new(setup: &Setup) -> FullConfig {
-        let set = Parameters::new(setup);
-        let base = Rc::new(Config {
-            rules: Rules::without(setup.rules_off),
-            replication: (set.n, set.r, set.w),
-            quorum: set.quorum,
-            last_write_wins: set.last_write_wins,
-            read_repair: !set.no_read_repair,
-            compares: set.anti_entropy != AntiEntropy::Off,
-            silence_us: set.silence_us,
-            handoff_us: set.handoff_us,
-            compare_us: set.compare_us,
-            retry_us: set.retry_us,
-            tries: set.tries,
-            resolution_us: set.resolution_us.max(1),
-            first_servers: setup.first_servers.clone(),
-        });
-        let uses_trees = set.anti_entropy == AntiEntropy::Merkle;
-        FullConfig { base, uses_trees, tree_depth: set.tree_depth }
+        pub(super) first_servers: FirstServers,
     }
 }
 
@@ -200,7 +152,7 @@ pub(super) const DECLARATION: Declaration = Declaration {
     cells: REGISTER_CELLS,
     states: State::TABLE,
     events: Event::TABLE,
-    parameters: Parameters::TABLE,
+    parameters: Config::TABLE,
     operations: &[REGISTER_OPERATIONS[0], REGISTER_OPERATIONS[1], DELETE],
     orders: Admin::TABLE,
     bugs: Rule::TABLE,

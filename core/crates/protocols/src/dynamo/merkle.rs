@@ -2,7 +2,7 @@
 //! same replicas, and a hash of the key decides its leaf, so all servers agree on the borders.
 
 use super::object::Version;
-use super::{Config, FullConfig, Kept, Rule, TOMBSTONE};
+use super::{Config, Kept, Rule, TOMBSTONE};
 use crate::draw::{StableHasher, below};
 use crate::kit::*;
 use core::hash::Hasher;
@@ -31,8 +31,8 @@ pub struct Trees {
 }
 
 impl Trees {
-    pub fn new(config: &FullConfig, servers: u16) -> Trees {
-        let (config, depth) = (config.base.clone(), config.tree_depth);
+    pub fn new(config: &Rc<Config>, servers: u16) -> Trees {
+        let (config, depth) = (config.clone(), config.tree_depth);
         Trees { config, servers, depth, trees: Vec::new(), stale: Vec::new() }
     }
 

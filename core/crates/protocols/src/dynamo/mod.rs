@@ -18,20 +18,19 @@ mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
-mod wire;
 
 pub use self::client::Client;
 pub use check::Invariants;
-pub use declare::{FullConfig, Quorum};
-pub use message::{Message, Objects, Op, Record};
+pub use declare::{Config, Quorum};
+pub use message::{Hashes, Leaves, Message, Objects, Op, Record};
 pub use object::{Dot, Object, Seen, Version};
 pub use rules::{Rule, Rules};
 pub use server::{Hint, Kept, Kind, Pending, Server};
-pub use wire::Message as WireMessage;
 
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use crate::quorum::fewest_that_meet;
+use declare::AntiEntropy;
 
 /// The value that `delete` writes.
 const TOMBSTONE: &str = "deleted";
@@ -39,57 +38,37 @@ const TOMBSTONE: &str = "deleted";
 /// The Dynamo protocol.
 pub struct Dynamo;
 
-/// Parameters and rules of a run.
-#[derive(Clone, Debug, Hash)]
-pub struct Config {
-    /// Which rules are on.
-    pub rules: Rules,
-    /// N, R and W as configured. An R or W of 0 means a majority of N.
-    pub replication: (u16, u16, u16),
-    /// Which servers' replies count towards a quorum.
-    pub quorum: Quorum,
-    /// Whether conflicts are resolved by keeping only the version with the latest timestamp.
-    pub last_write_wins: bool,
-    /// Whether a read updates the stale replicas that it finds.
-    pub read_repair: bool,
-    /// Whether anti-entropy is on.
-    pub compares: bool,
-    /// How long a coordinator waits for a replica, in µs.
-    pub silence_us: u64,
-    /// The interval between attempts at hinted handoff, in µs.
-    pub handoff_us: u64,
-    /// The interval between rounds of anti-entropy, in µs.
-    pub compare_us: u64,
-    /// How long a client waits for one attempt, in µs.
-    pub retry_us: u64,
-    /// How many attempts a client makes.
-    pub tries: u32,
-    /// The resolution of timestamps, in µs.
-    pub resolution_us: u64,
-    /// The server that each client contacts first.
-    pub first_servers: FirstServers,
-}
-
 impl Config {
     /// The number of replicas of each key, given the number of servers.
     pub fn n(&self, servers: u16) -> u16 {
-        self.replication.0.clamp(1, servers.max(1))
+        self.replicas.clamp(1, servers.max(1))
     }
 
     /// The number of replicas that must store a write.
     pub fn w(&self, servers: u16) -> u16 {
         let n = self.n(servers);
-        if self.replication.2 == 0 { majority(n) } else { self.replication.2.min(n) }
+        if self.write_quorum == 0 { majority(n) } else { self.write_quorum.min(n) }
     }
 
     /// The number of replicas that must answer a read.
     pub fn r(&self, servers: u16) -> u16 {
         let n = self.n(servers);
-        let set = if self.replication.1 == 0 { majority(n) } else { self.replication.1.min(n) };
+        let set = if self.read_quorum == 0 { majority(n) } else { self.read_quorum.min(n) };
         match self.quorum {
             Quorum::Strict => set.max(fewest_that_meet(self.w(servers), n)),
             Quorum::AsSet | Quorum::Sloppy => set,
         }
+    }
+
+    /// Whether a server's own rounds of anti-entropy compare Merkle trees. It answers other
+    /// servers' hashes either way.
+    fn uses_trees(&self) -> bool {
+        self.anti_entropy == AntiEntropy::Merkle
+    }
+
+    /// Whether anti-entropy is on.
+    fn compares(&self) -> bool {
+        self.anti_entropy != AntiEntropy::Off
     }
 
     /// All servers in ring order, starting at the key's position. The position is the sum of the
@@ -123,12 +102,12 @@ nodes! {
         Client(Client),
     }
     impl Process for Node {
-        type Message = wire::Message;
+        type Message = Message;
         type Record = Record;
         type Request = Command;
         type Response = Answer;
         type Timer = Timer;
-        type Config = FullConfig;
+        type Config = Config;
     }
 }
 
@@ -146,7 +125,7 @@ impl Protocol for Dynamo {
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
 
     hooks! {
-        config = FullConfig::new,
+        config = Config::new,
         judgement = |view, check| view.checker().judgement(view, check),
         conclude = |view, check| view.checker().final_judgement(view, check),
         examine_loss = check::examine_loss,
@@ -160,12 +139,12 @@ impl Protocol for Dynamo {
     }
 
     fn overrules(
-        config: &FullConfig,
+        config: &Config,
         servers: u16,
         parameter: &str,
     ) -> Option<(u64, &'static str)> {
         const AT_MOST_N: &str = "a quorum cannot be larger than N";
-        let (n, r, w) = config.replication;
+        let (n, r, w) = (config.replicas, config.read_quorum, config.write_quorum);
         let (used, why) = match parameter {
             "n" if n > servers => (servers, "N cannot be larger than the number of servers"),
             "w" if w > config.w(servers) => (config.w(servers), AT_MOST_N),
@@ -194,7 +173,7 @@ impl Protocol for Dynamo {
     }
 
     /// Whether every key has a quorum of its replicas up. A sloppy quorum can use any servers.
-    fn suffices(config: &FullConfig, servers: u16, up: &[NodeId]) -> bool {
+    fn suffices(config: &Config, servers: u16, up: &[NodeId]) -> bool {
         let (n, up) = (config.n(servers), up.len() as u16);
         let left = match config.quorum {
             Quorum::Sloppy => up,

@@ -15,7 +15,7 @@ use super::declare::{Admin, Event, State};
 use super::merkle::Trees;
 use super::message::{Message, Op, Record};
 use super::object::{Dot, Object};
-use super::{Config, FullConfig, Node, Rule, Timer, wire};
+use super::{Config, Node, Rule, Timer};
 use crate::kit::*;
 use alloc::format;
 pub use coordinate::{Kind, Pending};
@@ -51,8 +51,6 @@ pub struct Server {
     /// The number of anti-entropy rounds that it has started.
     round: u64,
     pub(super) durable: WriteId,
-    /// Whether its own rounds compare Merkle trees. It answers other servers' hashes either way.
-    uses_trees: bool,
     pub(super) trees: Trees,
     /// The round and level of the latest hashes that it has answered, to recognise duplicates.
     answered: Vec<(u64, u8)>,
@@ -61,20 +59,58 @@ pub struct Server {
 }
 
 impl Actor<Node> for Server {
-    fn boot(
-        config: &Rc<FullConfig>,
-        disk: Disk<Record>,
-        cx: &mut Context,
-    ) -> Result<Self, BootError> {
-        Server::recover(config, disk, cx)
+    /// Recovers the objects and hints from disk.
+    fn boot(config: &Rc<Config>, disk: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
+        let empty = Server {
+            config: config.clone(),
+            store: LiteMap::new(),
+            hints: Vec::new(),
+            pending: Vec::new(),
+            silent: Vec::new(),
+            written: LiteMap::new(),
+            round: 0,
+            durable: WriteId::NONE,
+            trees: Trees::new(config, cx.servers()),
+            answered: Vec::new(),
+            bytes_sent: 0,
+        };
+        let mut server = cx.recover(disk, empty, |server, record| match record {
+            Record::Object(key, object) => {
+                server.store.insert(key.clone(), Kept { object: object.clone(), write: 0 });
+            }
+            Record::Hint(home, key) => server.add_hint(*home, key, 0),
+            Record::Delivered(home, key) => {
+                server.hints.retain(|hint| (hint.home, &hint.key) != (*home, key));
+            }
+        })?;
+        server.durable = cx.written();
+        cx.set_timer(Timer::Handoff, config.handoff_us);
+        if config.compares() {
+            cx.set_timer(Timer::Compare, config.compare_us);
+        }
+        Ok(server)
     }
 
-    fn on_message(&mut self, from: NodeId, message: &wire::Message, cx: &mut Context) {
+    /// Dispatches a message, and stops suspecting its sender.
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         self.silent.retain(|node| *node != from);
         match message {
-            wire::Message::Register(message) => Server::on_message(self, from, message, cx),
-            wire::Message::Hashes(hashes) => self.on_hashes(from, hashes, cx),
-            wire::Message::Leaves(leaves) => self.on_leaves(from, leaves, cx),
+            Message::Put(id, key, value, seen) => self.on_put(*id, key, value, seen, cx),
+            Message::Get(id, key) => self.on_get(*id, key, cx),
+            Message::Store(op, key, object, on_behalf) => {
+                self.on_store(from, *op, key, object, *on_behalf, cx);
+            }
+            Message::Taken(op) => self.on_taken(from, *op, cx),
+            Message::Fetch(op, key) => {
+                let object = self.object(key);
+                cx.send(from, Message::Have(*op, object), self.required_write(key));
+            }
+            Message::Have(op, object) => self.on_have(from, *op, object, cx),
+            Message::Compare(round, objects) => self.on_compare(from, *round, objects, cx),
+            Message::Differ(round, objects) => self.on_differ(from, *round, objects, cx),
+            Message::Hashes(hashes) => self.on_hashes(from, hashes, cx),
+            Message::Leaves(leaves) => self.on_leaves(from, leaves, cx),
+            Message::Written(..) | Message::Found(..) => {}
         }
     }
 
@@ -85,11 +121,18 @@ impl Actor<Node> for Server {
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
-        Server::on_timer(self, timer, cx);
+        match timer {
+            Timer::Patience => self.on_replica_timeout(cx),
+            Timer::Handoff => self.hand_off(cx),
+            Timer::Compare => self.compare(cx),
+            Timer::Retry => {}
+        }
     }
 
+    /// After a sync, the coordinator may count itself towards quorums.
     fn on_synced(&mut self, upto: WriteId, cx: &mut Context) {
-        self.on_durable(upto, cx);
+        self.durable = upto;
+        self.count_own_replies(cx);
     }
 
     fn status(&self) -> NodeStatus {
@@ -104,7 +147,7 @@ impl Actor<Node> for Server {
         let all: Vec<String> = values().map(|(key, value)| format!("{key} = {value}")).collect();
         let mut inspection = Inspection::showing(all.join(", ")).field("hints", hints);
         let loaded = self.store.len() - all.len();
-        if self.uses_trees || loaded > 0 {
+        if self.config.uses_trees() || loaded > 0 {
             inspection =
                 inspection.field("loaded-keys", loaded).field("bytes-sent", self.bytes_sent);
         }
@@ -135,91 +178,8 @@ impl Actor<Node> for Server {
     }
 }
 
+/// The replica's side.
 impl Server {
-    /// Recovers the objects and hints from disk.
-    pub fn boot(
-        config: &Rc<Config>,
-        disk: Disk<Record>,
-        cx: &mut Context,
-    ) -> Result<Server, BootError> {
-        Server::recover(&config.clone().into(), disk, cx)
-    }
-
-    fn recover(
-        config: &FullConfig,
-        disk: Disk<Record>,
-        cx: &mut Context,
-    ) -> Result<Server, BootError> {
-        let empty = Server {
-            config: config.base.clone(),
-            store: LiteMap::new(),
-            hints: Vec::new(),
-            pending: Vec::new(),
-            silent: Vec::new(),
-            written: LiteMap::new(),
-            round: 0,
-            durable: WriteId::NONE,
-            uses_trees: config.uses_trees,
-            trees: Trees::new(config, cx.servers()),
-            answered: Vec::new(),
-            bytes_sent: 0,
-        };
-        let mut server = cx.recover(disk, empty, |server, record| match record {
-            Record::Object(key, object) => {
-                server.store.insert(key.clone(), Kept { object: object.clone(), write: 0 });
-            }
-            Record::Hint(home, key) => server.add_hint(*home, key, 0),
-            Record::Delivered(home, key) => {
-                server.hints.retain(|hint| (hint.home, &hint.key) != (*home, key));
-            }
-        })?;
-        server.durable = cx.written();
-        cx.set_timer(Timer::Handoff, config.handoff_us);
-        if config.compares {
-            cx.set_timer(Timer::Compare, config.compare_us);
-        }
-        Ok(server)
-    }
-
-    /// Dispatches a message, and stops suspecting its sender.
-    pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
-        self.silent.retain(|node| *node != from);
-        match message {
-            Message::Put(id, key, value, seen) => self.on_put(*id, key, value, seen, cx),
-            Message::Get(id, key) => self.on_get(*id, key, cx),
-            Message::Store(op, key, object, on_behalf) => {
-                self.on_store(from, *op, key, object, *on_behalf, cx);
-            }
-            Message::Taken(op) => self.on_taken(from, *op, cx),
-            Message::Fetch(op, key) => {
-                let object = self.object(key);
-                cx.send(from, Message::Have(*op, object).into(), self.required_write(key));
-            }
-            Message::Have(op, object) => self.on_have(from, *op, object, cx),
-            Message::Compare(round, objects) => self.on_compare(from, *round, objects, cx),
-            Message::Differ(round, objects) => self.on_differ(from, *round, objects, cx),
-            Message::Written(..) | Message::Found(..) => {}
-        }
-    }
-
-    /// Dispatches a timer.
-    pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
-        match timer {
-            Timer::Patience => self.on_replica_timeout(cx),
-            Timer::Handoff => self.hand_off(cx),
-            Timer::Compare => self.compare(cx),
-            Timer::Retry => {}
-        }
-    }
-
-    /// Handles a completed disk sync, after which the coordinator may count itself towards quorums.
-    pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
-        self.durable = upto;
-        self.count_own_replies(cx);
-    }
-
-    // ---- The replica's side ----
-
     pub(super) fn object(&self, key: &Text) -> Object {
         let new = || Object::new(self.config.last_write_wins);
         self.store.get(key).map_or_else(new, |kept| kept.object.clone())
@@ -252,7 +212,7 @@ impl Server {
             write = write.max(self.record_hint(home, key, cx));
         }
         let sync = self.config.rules.is_on(Rule::SyncBeforeAck);
-        cx.send(from, Message::Taken(op).into(), if sync { write } else { WriteId::NONE });
+        cx.send(from, Message::Taken(op), if sync { write } else { WriteId::NONE });
     }
 
     /// Merges an object into the stored one, and returns the disk write of the result.

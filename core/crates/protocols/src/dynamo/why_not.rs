@@ -1,8 +1,7 @@
 //! Why an operation has no answer: which replicas its coordinator still waits for, and who stands in.
 
-use super::message::Message;
 use super::server::{Kind as PendingKind, Pending, Server};
-use super::wire::{self, Kind};
+use super::message::{Kind, Message};
 use super::{Dynamo, Node, Quorum};
 use crate::common::explain::waiting::Asked;
 use crate::kit::*;
@@ -59,12 +58,12 @@ fn coordinated(
     let op = pending.op;
     let exchange = Exchange {
         asks: me,
-        question: &|message: &wire::Message| match message.register() {
-            Some(Message::Store(known, ..) | Message::Fetch(known, _)) => *known == op,
+        question: &|message: &Message| match message {
+            Message::Store(known, ..) | Message::Fetch(known, _) => *known == op,
             _ => false,
         },
-        answer: &|message: &wire::Message| match message.register() {
-            Some(Message::Taken(known) | Message::Have(known, _)) => *known == op,
+        answer: &|message: &Message| match message {
+            Message::Taken(known) | Message::Have(known, _) => *known == op,
             _ => false,
         },
         word: "answer",

@@ -25,9 +25,9 @@ impl Invariants {
                     self.check_reply(node, *request, client, kernel, found);
                 }
                 Effect::GiveUp(request) => drop(self.begun.remove(request)),
-                Effect::Send { message, .. } => match message.register() {
-                    Some(Message::Put(id, key, value, _)) => self.note_start(*id, key, Some(value)),
-                    Some(Message::Get(id, key)) => self.note_start(*id, key, None),
+                Effect::Send { message, .. } => match message {
+                    Message::Put(id, key, value, _) => self.note_start(*id, key, Some(value)),
+                    Message::Get(id, key) => self.note_start(*id, key, None),
                     _ => {}
                 },
                 _ => {}

@@ -4,9 +4,8 @@
 
 use super::super::declare::{Event, Invariant};
 use super::super::merkle::Place;
-use super::super::message::Message;
 use super::super::picture::KeyCache;
-use super::super::wire::{self, Hashes};
+use super::super::message::{Hashes, Message};
 use super::super::{Node, Server};
 use crate::draw::StableHasher;
 use crate::kit::*;
@@ -153,22 +152,20 @@ impl Comparisons {
         node: NodeId,
         server: &Server,
         event: Option<&Mark>,
-        message: &wire::Message,
+        message: &Message,
         found: &mut Findings,
     ) {
         let (round, objects) = match message {
-            wire::Message::Hashes(hashes) if event.is_some() => (hashes.round, None),
-            wire::Message::Leaves(it) if event.is_some() => (it.round, Some(&it.objects)),
-            wire::Message::Register(
-                Message::Compare(round, objects) | Message::Differ(round, objects),
-            ) => (*round, Some(objects)),
+            Message::Hashes(hashes) if event.is_some() => (hashes.round, None),
+            Message::Leaves(it) if event.is_some() => (it.round, Some(&it.objects)),
+            Message::Compare(round, objects) | Message::Differ(round, objects) => (*round, Some(objects)),
             _ => return,
         };
         let is_picture_free = self.shown().is_none_or(|it| it.is_over);
         let Some((comparison, examined)) = self.open(round) else { return };
         let level = event.map_or(0, |event| event.epoch);
         match message {
-            wire::Message::Hashes(sent) => {
+            Message::Hashes(sent) => {
                 let has_children = |it: Place| {
                     let first = Place { index: 2 * it.index, ..it };
                     sent.nodes.binary_search_by_key(&first, |node| node.0).is_ok()
@@ -187,11 +184,11 @@ impl Comparisons {
                     comparison.bytes[0] += u64::from(message.bytes());
                 }
             }
-            wire::Message::Leaves(leaves) => {
+            Message::Leaves(leaves) => {
                 let is_sent = |it| leaves.places.binary_search(&it).is_ok();
                 comparison.judge(node, server, level, &is_sent, examined, found);
             }
-            wire::Message::Register(_) => {}
+            _ => {}
         }
         let keys = &mut comparison.keys[usize::from(node != comparison.servers[0])];
         if let (Some(objects), None) = (objects, &keys) {

@@ -2,8 +2,7 @@
 //! server has held.
 
 use super::super::declare::Event;
-use super::super::message::Message;
-use super::super::wire::{self, Kind};
+use super::super::message::{Kind, Message};
 use super::super::{Client, Version};
 use super::{View, client, homes, object_chip, server, value_chip};
 use crate::common::pictures::operations::latest_key;
@@ -139,8 +138,8 @@ fn observe_coordinator(
         let is_quorum = |event: &TraceEvent| {
             event.peer == client && matches!(Event::of(event), Some(Event::Written | Event::Read))
         };
-        let is_answer = |(_, message): (_, &wire::Message)| match message.register() {
-            Some(Message::Written(it, ..) | Message::Found(it, _)) => *it == request,
+        let is_answer = |(_, message): (_, &Message)| match message {
+            Message::Written(it, ..) | Message::Found(it, _) => *it == request,
             _ => false,
         };
         if !events.iter().any(is_quorum) || !view.flights().any(is_answer) {

@@ -13,9 +13,8 @@ mod trees;
 pub(super) use history::observe;
 pub(super) use key_index::KeyCache;
 
-use super::message::Message;
-use super::wire::Kind;
-use super::{Client, Dynamo, Node, Object, Quorum, Server, wire};
+use super::message::{Kind, Message};
+use super::{Client, Dynamo, Node, Object, Quorum, Server};
 use crate::common::pictures::copies::{self, COPIES, Replica};
 use crate::common::pictures::operations::{latest_key, recent};
 use crate::common::pictures::text::{counted, shortened};
@@ -74,16 +73,13 @@ fn sizes(view: &View) -> String {
     format!("N = {}, R = {}, W = {}", config.n(servers), config.r(servers), config.w(servers))
 }
 
-pub(super) fn label(message: &wire::Message) -> Option<Chip> {
+pub(super) fn label(message: &Message) -> Option<Chip> {
     let with_value = |verb: &str, object: &Object, rest: &str| {
         let value = object_chip(object);
         Chip::outlined(format!("{verb} {}{rest}", value.text)).colour(value.colour)
     };
     let keys = |keys: usize| Chip::outlined(counted(keys, "key")).colour(keys::DIFFERS);
     Some(match message {
-        wire::Message::Hashes(it) => Chip::outlined(trees::hashes_text(it)),
-        wire::Message::Leaves(it) => keys(it.objects.len()),
-        wire::Message::Register(message) => match message {
             Message::Put(_, key, value, _) => {
                 Chip::outlined(brief(&format!("put {key} {value}"))).colour(colour_of(value))
             }
@@ -100,7 +96,8 @@ pub(super) fn label(message: &wire::Message) -> Option<Chip> {
             Message::Compare(_, objects) => keys(objects.len()),
             Message::Differ(_, objects) if objects.is_empty() => return None,
             Message::Differ(_, objects) => keys(objects.len()),
-        },
+        Message::Hashes(it) => Chip::outlined(trees::hashes_text(it)),
+        Message::Leaves(it) => keys(it.objects.len()),
     })
 }
 
@@ -142,7 +139,7 @@ fn copies_diagram(view: &View, past: &Past) -> Diagram {
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let config = view.config();
-    let usual = if config.uses_trees || view.checker().comparisons.has_loaded_keys {
+    let usual = if config.uses_trees() || view.checker().comparisons.has_loaded_keys {
         ANTI_ENTROPY
     } else if config.quorum == Quorum::Sloppy || view.servers().count() > quorums::COLUMNS_MAX {
         RING

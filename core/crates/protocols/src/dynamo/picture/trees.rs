@@ -3,7 +3,7 @@
 
 use super::super::check::comparisons::Comparison;
 use super::super::merkle::Place;
-use super::super::wire::{Hashes, Kind};
+use super::super::message::{Hashes, Kind};
 use super::key_index::Keys;
 use super::keys::DIFFERS;
 use super::{ANTI_ENTROPY, View, client};
@@ -151,7 +151,7 @@ impl Round<'_> {
         let (id, keys) = (self.keys.servers[side], &self.keys);
         let frame =
             Part::frame("Replica").of(id).subtitle(counted(keys.replicas[side].keys.len(), "key"));
-        if !self.view.config().uses_trees {
+        if !self.view.config().uses_trees() {
             let list = keys.list(self.view, side, None).named(self.box_name(side));
             return frame.with(keys.block(side)).with(list);
         }
@@ -181,7 +181,7 @@ impl Round<'_> {
         for (turn, keys) in [0, 1].into_iter().filter_map(sent) {
             let (from, label) =
                 (side_of(turn), Chip::settled(counted(keys, "key")).colour(DIFFERS));
-            let [start, end] = [from, 1 - from].map(|side| match self.view.config().uses_trees {
+            let [start, end] = [from, 1 - from].map(|side| match self.view.config().uses_trees() {
                 true => PartName::from(port_name(side, EXCHANGES_MAX)),
                 false => PartName::from(servers[side]),
             });
@@ -223,7 +223,7 @@ impl Round<'_> {
                 }
             }
         });
-        let is_early = self.comparison.is_none() && self.view.config().uses_trees;
+        let is_early = self.comparison.is_none() && self.view.config().uses_trees();
         let only =
             (differing == 1 && !is_early).then(|| Note::new(key, "The one key that differs", ""));
         equal.or(only)

@@ -107,7 +107,7 @@ impl Server {
             if home == cx.id() {
                 self.queue_own_reply(op, write, object.clone());
             } else {
-                cx.send(home, Message::Store(op, key.clone(), object.clone(), None).into(), after);
+                cx.send(home, Message::Store(op, key.clone(), object.clone(), None), after);
             }
         }
         self.stand_in(op, cx);
@@ -126,7 +126,7 @@ impl Server {
             if home == cx.id() {
                 self.queue_own_reply(op, self.required_write(key), self.object(key));
             } else {
-                cx.send(home, Message::Fetch(op, key.clone()).into(), WriteId::NONE);
+                cx.send(home, Message::Fetch(op, key.clone()), WriteId::NONE);
             }
         }
         self.stand_in(op, cx);
@@ -207,7 +207,7 @@ impl Server {
             let Kind::Put(dot, object) = &pending.kind else { return };
             let answer = Message::Written(pending.id, *dot, object.clone());
             cx.event(Event::Written).peer(pending.id.client).index(u64::from(pending.count)).emit();
-            cx.send(pending.id.client, answer.into(), WriteId::NONE);
+            cx.send(pending.id.client, answer, WriteId::NONE);
         }
         self.remove_complete(cx);
     }
@@ -234,7 +234,7 @@ impl Server {
                 cx.tagged(stamp_us, writer, id);
             }
             cx.event(Event::Read).peer(id.client).index(merged.count()).emit();
-            cx.send(id.client, Message::Found(id, merged).into(), WriteId::NONE);
+            cx.send(id.client, Message::Found(id, merged), WriteId::NONE);
         }
         self.remove_complete(cx);
     }
@@ -253,7 +253,7 @@ impl Server {
     /// updates those nodes with the latest version".
     pub(super) fn repair_stale(&mut self, pending: &Pending, cx: &mut Context) {
         let Kind::Get(answers) = &pending.kind else { return };
-        if !self.config.read_repair {
+        if self.config.no_read_repair {
             return;
         }
         let merged = merged(answers, self.config.last_write_wins);
@@ -263,7 +263,7 @@ impl Server {
                 self.merge_object(&pending.key, &merged, cx);
             } else {
                 let store = Message::Store(pending.op, pending.key.clone(), merged.clone(), None);
-                cx.send(*from, store.into(), WriteId::NONE);
+                cx.send(*from, store, WriteId::NONE);
             }
         }
     }

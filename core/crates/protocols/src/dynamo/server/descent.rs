@@ -5,8 +5,7 @@
 use super::super::Rule;
 use super::super::declare::Event;
 use super::super::merkle::Place;
-use super::super::message::{Message, Objects};
-use super::super::wire::{self, Hashes, Leaves};
+use super::super::message::{Hashes, Leaves, Message, Objects};
 use super::repair::drop_known;
 use super::{Context, Server};
 use crate::kit::*;
@@ -62,7 +61,7 @@ impl Server {
                 .emit();
             self.send_for_repair(
                 from,
-                wire::Message::Leaves(Leaves { round, places, objects }),
+                Message::Leaves(Leaves { round, places, objects }),
                 cx,
             );
         }
@@ -78,7 +77,7 @@ impl Server {
         if !self.config.rules.is_on(Rule::RepairBothWays) {
             mine.clear();
         }
-        self.send_for_repair(from, Message::Differ(leaves.round, mine).into(), cx);
+        self.send_for_repair(from, Message::Differ(leaves.round, mine), cx);
     }
 
     fn refresh_trees(&mut self, cx: &mut Context) {
@@ -96,7 +95,7 @@ impl Server {
         let hashed = |place| Some((place, self.trees.hash_at(level, place)?));
         let nodes = places.into_iter().filter_map(hashed).collect();
         let hashes = Hashes { round, depth: self.trees.depth, level, nodes };
-        self.send_for_repair(peer, wire::Message::Hashes(hashes), cx);
+        self.send_for_repair(peer, Message::Hashes(hashes), cx);
     }
 
     fn objects_in(&self, leaves: &[Place]) -> Objects {

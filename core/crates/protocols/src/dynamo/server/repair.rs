@@ -4,7 +4,7 @@
 use super::super::declare::Event;
 use super::super::message::{Message, Objects, Op, Record};
 use super::super::object::Object;
-use super::super::{Rule, Timer, wire};
+use super::super::{Rule, Timer};
 use super::{Context, Server};
 use crate::kit::*;
 
@@ -33,7 +33,7 @@ impl Server {
             self.hints[index].sent = Some((op, object.clone()));
             cx.send(
                 home,
-                Message::Store(op, key.clone(), object, None).into(),
+                Message::Store(op, key.clone(), object, None),
                 self.required_write(&key),
             );
             if !self.config.rules.is_on(Rule::KeepHints) {
@@ -76,7 +76,7 @@ impl Server {
     pub(super) fn send_for_repair(
         &mut self,
         peer: NodeId,
-        message: wire::Message,
+        message: Message,
         cx: &mut Context,
     ) {
         let sync = self.config.rules.is_on(Rule::SyncBeforeSend);
@@ -96,7 +96,7 @@ impl Server {
         // A random ID keeps replies from before a restart from matching this round.
         let round = cx.random(1, u64::MAX >> 1);
         cx.event(Event::Compare).peer(peer).index(round).emit();
-        if self.uses_trees {
+        if self.config.uses_trees() {
             self.send_roots(peer, round, cx);
         } else {
             self.send_all_keys(peer, round, cx);
@@ -104,7 +104,7 @@ impl Server {
     }
 
     pub(super) fn send_all_keys(&mut self, peer: NodeId, round: u64, cx: &mut Context) {
-        self.send_for_repair(peer, Message::Compare(round, self.shared(peer, cx)).into(), cx);
+        self.send_for_repair(peer, Message::Compare(round, self.shared(peer, cx)), cx);
     }
 
     /// Merges the peer's objects, and replies with those that it lacks or has in another version.
@@ -120,7 +120,7 @@ impl Server {
         }
         let mut mine = self.shared(from, cx);
         drop_known(&mut mine, objects);
-        self.send_for_repair(from, Message::Differ(round, mine).into(), cx);
+        self.send_for_repair(from, Message::Differ(round, mine), cx);
     }
 
     /// Merges the objects in the peer's reply, which ends the round.

@@ -106,12 +106,12 @@ impl Server {
             }
             Kind::Put(_, object) => {
                 let store = Message::Store(op, key.clone(), object, Some(home));
-                cx.send(other, store.into(), self.required_write(key));
+                cx.send(other, store, self.required_write(key));
             }
             Kind::Get(_) if other == cx.id() => {
                 self.queue_own_reply(op, self.required_write(key), self.object(key));
             }
-            Kind::Get(_) => cx.send(other, Message::Fetch(op, key.clone()).into(), WriteId::NONE),
+            Kind::Get(_) => cx.send(other, Message::Fetch(op, key.clone()), WriteId::NONE),
         }
     }
 }
