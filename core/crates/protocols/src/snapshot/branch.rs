@@ -1,11 +1,11 @@
 //! A bank branch: a process in Chandy and Lamport's algorithm, whose state is its balance. The two
 //! rules of §3.2 are implemented in `record` (marker-sending) and `on_marker` (marker-receiving).
 
-use super::checkpoint::{Content, Record};
+use super::checkpoint::Record;
 use super::declare::{Admin, Event, Op, State};
-use super::message::{Body, Message, Opened, Report};
+use super::message::{Body, Message, Report};
 use super::recovery::Recovery;
-use super::{Config, Node, Packet, Rule, Timer};
+use super::{Config, Node, Rule, Timer};
 use crate::common::parts::channel::Channels;
 use crate::kit::*;
 
@@ -97,8 +97,19 @@ impl Actor<Node> for Branch {
         Branch::start(config, disk, cx)
     }
 
-    fn on_message(&mut self, from: NodeId, packet: &Packet, cx: &mut Context) {
-        self.on_packet(from, packet, cx);
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+        match *message {
+            // It is from before a rollback, which has undone its send or replays it.
+            Message::Channel { round, .. } if round != self.recovery.round => {}
+            Message::Channel { number, ref body, is_checkpoint, .. } => {
+                self.on_channel(from, number, body, is_checkpoint, cx);
+            }
+            // A stopped branch ignores its clients, who will retry.
+            Message::Request(..) if self.recovery.is_stopped() => {}
+            Message::Request(id, ref request) => self.on_client_request(from, id, request, cx),
+            Message::Rollback(ref offer) => self.on_rollback(from, offer, cx),
+            Message::Reply(..) => {}
+        }
     }
 
     fn on_synced(&mut self, upto: WriteId, cx: &mut Context) {
@@ -165,21 +176,6 @@ fn sum(recording: &Recording) -> String {
 }
 
 impl Branch {
-    /// Starts the branch. If the disk shows that it has run before, it refuses to start, because it
-    /// has lost its balance and its snapshots. The paper does not cover crashes.
-    pub fn boot(
-        config: &Rc<Config>,
-        disk: Disk<Opened>,
-        cx: &mut Context,
-    ) -> Result<Branch, BootError> {
-        for stored in disk {
-            if !matches!(stored, Stored::Torn) {
-                return Err(BootError("it has forgotten what it had"));
-            }
-        }
-        Ok(Branch::new(config, cx.write(Record(Content::Opened)), cx))
-    }
-
     pub(super) fn new(config: &Rc<Config>, last_write: WriteId, cx: &Context) -> Branch {
         let servers = cx.servers();
         Branch {
@@ -212,7 +208,7 @@ impl Branch {
 
     fn send(&mut self, to: NodeId, body: Body, cx: &mut Context) -> u64 {
         let number = self.channels.next_to(to.index());
-        cx.send(to, self.packet(number, body), self.last_write);
+        cx.send(to, self.channel_message(number, body), self.last_write);
         number
     }
 
@@ -221,22 +217,16 @@ impl Branch {
         self.complete.drain(..self.complete.len().saturating_sub(1));
     }
 
-    /// Handles a message from a branch or a client.
-    pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+    /// Takes a message from another branch, and handles those that are now next on its channel.
+    pub(super) fn receive(&mut self, from: NodeId, number: u64, body: &Body, cx: &mut Context) {
         self.forget_complete();
-        match message {
-            Message::Channel(number, body) => {
-                for (number, body) in self.channels.take(from.index(), *number, body) {
-                    match body {
-                        Body::Transfer(amount) => self.on_transfer(from, number, amount, cx),
-                        Body::Marker(snapshot) => self.on_marker(from, snapshot, cx),
-                        Body::Report(report) => self.on_report(report, cx),
-                        Body::Appointment(snapshot, wall_us) => self.appoint(snapshot, wall_us, cx),
-                    }
-                }
+        for (number, body) in self.channels.take(from.index(), number, body) {
+            match body {
+                Body::Transfer(amount) => self.on_transfer(from, number, amount, cx),
+                Body::Marker(snapshot) => self.on_marker(from, snapshot, cx),
+                Body::Report(report) => self.on_report(report, cx),
+                Body::Appointment(snapshot, wall_us) => self.appoint(snapshot, wall_us, cx),
             }
-            Message::Request(id, request) => self.on_client_request(from, *id, request, cx),
-            Message::Reply(..) => {}
         }
     }
 
@@ -247,6 +237,7 @@ impl Branch {
         request: &UnitRequest,
         cx: &mut Context,
     ) {
+        self.forget_complete();
         if &*request.word == Op::Snapshot.row().name {
             self.begin(cx);
         } else {
@@ -255,7 +246,7 @@ impl Branch {
             let to = NodeId((self.id.0 + offset) % self.servers);
             self.transfer(to, amount, cx);
         }
-        cx.send(client, Message::Reply(id, ClientReply::Result(Done)).into(), self.last_write);
+        cx.send(client, Message::Reply(id, ClientReply::Result(Done)), self.last_write);
     }
 
     /// Sends `amount`, or the whole balance if that is less.

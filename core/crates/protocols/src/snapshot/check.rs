@@ -2,7 +2,6 @@
 //! tracks the transfers on each channel itself, and compares what the branches recorded with that.
 
 use super::declare::{Event, Invariant};
-use super::packet::{Packet, Payload};
 use super::recovery_check::Rollbacks;
 use super::{Body, Branch, Message, Node, Recording};
 use crate::kit::*;
@@ -115,9 +114,9 @@ impl Checker<Node> for Invariants {
         for effect in fresh {
             match effect {
                 Effect::Send {
-                    to, message: Packet(Payload::Bank { message, round, .. }), ..
+                    to, message: Message::Channel { number, body, round, .. }, ..
                 } => {
-                    if let Message::Channel(number, Body::Transfer(sum)) = message
+                    if let Body::Transfer(sum) = body
                         && *round == self.rollbacks.round
                     {
                         self.record_send(

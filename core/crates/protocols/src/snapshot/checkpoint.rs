@@ -1,8 +1,6 @@
 //! Checkpoints on disk, and the choice of a recovery line: the checkpoint that each branch restores.
 
-use super::Opened;
 use crate::kit::*;
-use core::hash::{Hash, Hasher};
 
 /// All the money that a branch has exchanged with one other branch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -13,63 +11,52 @@ pub(super) struct Totals {
 
 /// A saved state of one branch. Checkpoint 0 is the opening balance.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Checkpoint {
-    pub number: u64,
+pub struct Checkpoint {
+    pub(super) number: u64,
     /// The last rollback before it was taken.
-    pub round: u64,
-    pub balance: u64,
+    pub(super) round: u64,
+    pub(super) balance: u64,
     /// The recorded transfers and their senders. Only a coordinated checkpoint has them.
-    pub in_flight: Vec<(NodeId, u64)>,
+    pub(super) in_flight: Vec<(NodeId, u64)>,
     /// The totals for each peer. Only an uncoordinated checkpoint has them.
-    pub totals: Vec<Totals>,
+    pub(super) totals: Vec<Totals>,
 }
 
 impl Checkpoint {
-    pub fn totals_with(&self, peer: usize) -> Totals {
+    pub(super) fn totals_with(&self, peer: usize) -> Totals {
         self.totals.get(peer).copied().unwrap_or_default()
     }
 }
 
 /// The list of checkpoints that a branch sends to all others when it stops for a rollback.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Offer {
+pub struct Offer {
     /// The number of this rollback.
-    pub round: u64,
+    pub(super) round: u64,
     /// The last rollback that the branch completed.
-    pub restored: u64,
+    pub(super) restored: u64,
     /// The branch has just restarted, so it may have missed the others' offers.
-    pub has_restarted: bool,
+    pub(super) has_restarted: bool,
     /// Oldest first, beginning with checkpoint 0.
-    pub checkpoints: Vec<Checkpoint>,
+    pub(super) checkpoints: Vec<Checkpoint>,
 }
 
 /// A record on a branch's disk.
 #[derive(Clone, Debug)]
-pub struct Record(pub(super) Content);
-
-#[derive(Clone, Debug)]
-pub(super) enum Content {
+pub enum Record {
+    /// The branch has started. One that finds only this record knows that it has lost its state.
     Opened,
+    /// The branch has saved its state.
     Checkpoint(Checkpoint),
     /// The branch has stopped for this rollback.
     Stopped(u64),
-    /// The branch has completed a rollback, and discarded the checkpoints after `number`.
+    /// The branch has completed a rollback.
     Restored {
+        /// The number of the rollback.
         round: u64,
+        /// The checkpoint that it has restored. It has discarded those after this one.
         number: u64,
     },
-}
-
-/// Runs without checkpoints have the same digests as with a plain [`Opened`] record.
-impl Hash for Record {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        match &self.0 {
-            Content::Opened => Opened.hash(state),
-            Content::Checkpoint(checkpoint) => (1u8, checkpoint).hash(state),
-            Content::Stopped(round) => (2u8, round).hash(state),
-            Content::Restored { round, number } => (3u8, round, number).hash(state),
-        }
-    }
 }
 
 /// The parts of the latest snapshot that every branch has saved.

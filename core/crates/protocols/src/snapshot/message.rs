@@ -1,16 +1,28 @@
-//! The messages and disk records of the bank's branches and their clients.
+//! The messages of the bank's branches and their clients.
 
+use super::checkpoint::Offer;
 use crate::kit::*;
 
 /// A network message.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Message {
-    /// A message between branches, with its sequence number on the channel.
-    Channel(u64, Body),
+    /// A message on the channel between two branches.
+    Channel {
+        /// Its sequence number on the channel.
+        number: u64,
+        /// Its content.
+        body: Body,
+        /// The last rollback before it was sent. A later rollback undoes the message.
+        round: u64,
+        /// Whether it is a marker of a snapshot that the branches save to disk.
+        is_checkpoint: bool,
+    },
     /// A client's request.
     Request(RequestId, UnitRequest),
     /// The reply to a client's request.
     Reply(RequestId, ClientReply<Done>),
+    /// A branch has stopped for a rollback, and lists its checkpoints.
+    Rollback(Rc<Offer>),
 }
 
 /// The content of a message between branches.
@@ -53,34 +65,31 @@ message_kinds! {
 impl Wire for Message {
     fn kind(&self) -> u8 {
         let kind = match self {
-            Message::Channel(_, Body::Transfer(_)) => Kind::Transfer,
-            Message::Channel(_, Body::Marker(_)) => Kind::Marker,
-            Message::Channel(_, Body::Report(_)) => Kind::Report,
-            Message::Channel(_, Body::Appointment(..)) => Kind::Appointment,
+            Message::Channel { body: Body::Transfer(_), .. } => Kind::Transfer,
+            Message::Channel { body: Body::Marker(_), .. } => Kind::Marker,
+            Message::Channel { body: Body::Report(_), .. } => Kind::Report,
+            Message::Channel { body: Body::Appointment(..), .. } => Kind::Appointment,
             Message::Request(..) => Kind::Request,
             Message::Reply(..) => Kind::Reply,
+            Message::Rollback(_) => Kind::Rollback,
         };
         kind.index()
     }
     fn epoch(&self) -> u64 {
         match self {
-            Message::Channel(_, Body::Marker(snapshot) | Body::Appointment(snapshot, _)) => {
+            Message::Channel { body: Body::Marker(snapshot) | Body::Appointment(snapshot, _), .. } => {
                 *snapshot
             }
-            Message::Channel(_, Body::Report(report)) => report.snapshot,
+            Message::Channel { body: Body::Report(report), .. } => report.snapshot,
             _ => 0,
         }
     }
     fn number(&self) -> u64 {
         match self {
-            Message::Channel(_, Body::Transfer(amount)) => *amount,
-            Message::Channel(_, Body::Report(report)) => report.balance + report.on_the_way,
+            Message::Channel { body: Body::Transfer(amount), .. } => *amount,
+            Message::Channel { body: Body::Report(report), .. } => report.balance + report.on_the_way,
             Message::Request(id, _) | Message::Reply(id, _) => id.number,
-            Message::Channel(..) => 0,
+            Message::Channel { .. } | Message::Rollback(_) => 0,
         }
     }
 }
-
-/// A disk record written at start-up. A branch that finds one knows that it has lost its state.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Opened;

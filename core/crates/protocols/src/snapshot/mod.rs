@@ -11,9 +11,9 @@ mod branch;
 mod check;
 mod checkpoint;
 mod declare;
+mod digest;
 mod explain;
 mod message;
-mod packet;
 mod picture;
 mod recovery;
 mod recovery_check;
@@ -25,10 +25,9 @@ mod why_not;
 
 pub use branch::{Branch, Channel, Collected, Recording};
 pub use check::Invariants;
-pub use checkpoint::Record;
+pub use checkpoint::{Checkpoint, Offer, Record};
 pub use declare::Config;
-pub use message::{Body, Message, Opened, Report};
-pub use packet::Packet;
+pub use message::{Body, Message, Report};
 pub use rules::{Rule, Rules};
 
 use crate::kit::*;
@@ -57,7 +56,7 @@ nodes! {
         Client(Client<Node>),
     }
     impl Process for Node {
-        type Message = Packet;
+        type Message = Message;
         type Record = Record;
         type Request = UnitRequest;
         type Response = Done;
@@ -74,12 +73,12 @@ impl ClientProtocol for Node {
         Client::new(first_server(cx, &config.first_servers, 0), config.patience)
     }
 
-    fn request(id: RequestId, request: &UnitRequest) -> Packet {
-        Message::Request(id, request.clone()).into()
+    fn request(id: RequestId, request: &UnitRequest) -> Message {
+        Message::Request(id, request.clone())
     }
 
-    fn reply(packet: &Packet) -> Option<(RequestId, ClientReply<Done>)> {
-        let Message::Reply(id, reply) = packet.message()? else { return None };
+    fn reply(message: &Message) -> Option<(RequestId, ClientReply<Done>)> {
+        let Message::Reply(id, reply) = message else { return None };
         Some((*id, reply.clone()))
     }
 }

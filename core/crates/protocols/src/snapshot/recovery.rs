@@ -3,10 +3,9 @@
 //! choose the same recovery line, restore it, and replay the transfers that were in flight.
 
 use super::checkpoint::{
-    Checkpoint, Content, Offer, Record, Totals, coordinated_line, uncoordinated_line,
+    Checkpoint, Offer, Record, Totals, coordinated_line, uncoordinated_line,
 };
 use super::declare::Event;
-use super::packet::{Packet, Payload};
 use super::{Body, Branch, Config, Message, Node, Recording, Rule};
 use crate::kit::*;
 use alloc::collections::BTreeSet;
@@ -26,8 +25,8 @@ pub(super) struct Recovery {
     restored: u64,
     /// The offers of this rollback, by sender.
     pub offers: Vec<Option<Rc<Offer>>>,
-    /// Messages from branches that completed this rollback sooner.
-    early: Vec<(NodeId, Message)>,
+    /// Messages from branches that completed this rollback sooner, with their sequence numbers.
+    early: Vec<(NodeId, u64, Body)>,
     /// The snapshots of this round that are checkpoints.
     pub to_save: BTreeSet<u64>,
     /// Checkpoints that are finished once the given write is on disk.
@@ -63,15 +62,15 @@ impl Recovery {
         self.round * 1_000_000 + number
     }
 
-    fn apply(&mut self, content: &Content) {
-        match *content {
-            Content::Opened => {}
-            Content::Checkpoint(ref checkpoint) => {
+    fn apply(&mut self, record: &Record) {
+        match *record {
+            Record::Opened => {}
+            Record::Checkpoint(ref checkpoint) => {
                 self.highest = self.highest.max(checkpoint.number);
                 self.checkpoints.push(checkpoint.clone());
             }
-            Content::Stopped(round) => self.round = round,
-            Content::Restored { round, number } => {
+            Record::Stopped(round) => self.round = round,
+            Record::Restored { round, number } => {
                 self.restored = round;
                 self.checkpoints.retain(|it| it.number <= number);
                 self.highest = self.checkpoints.iter().map(|it| it.number).max().unwrap_or(0);
@@ -82,17 +81,20 @@ impl Recovery {
 
 impl Branch {
     /// Opens the branch, or recovers it. One that has taken part in a checkpoint or a rollback has
-    /// lost only its recent work, so it starts a rollback.
+    /// lost only its recent work, so it starts a rollback. Any other that has run before refuses to
+    /// start, because it has lost its balance and its snapshots. The paper does not cover crashes.
     pub(super) fn start(
         config: &Rc<Config>,
         disk: Disk<Record>,
         cx: &mut Context,
     ) -> Result<Branch, BootError> {
         let mut recovery = Recovery::new(config.money, cx.servers());
-        let last = replay(disk, |record, _| recovery.apply(&record.0))?;
+        let last = replay(disk, |record, _| recovery.apply(record))?;
         if recovery.round == 0 && recovery.checkpoints.len() == 1 {
-            let opened = (last > WriteId::NONE).then_some(Stored::Record(&super::Opened));
-            return Branch::boot(config, &mut opened.into_iter(), cx);
+            if last > WriteId::NONE {
+                return Err(BootError("it has forgotten what it had"));
+            }
+            return Ok(Branch::new(config, cx.write(Record::Opened), cx));
         }
         let mut branch = Branch::new(config, WriteId::NONE, cx);
         branch.balance = 0;
@@ -102,41 +104,32 @@ impl Branch {
     }
 
     /// Writes a record. Nothing that the branch sends from now on leaves before it is on disk.
-    fn persist(&mut self, content: Content, cx: &mut Context) {
-        self.recovery.apply(&content);
-        self.last_write = cx.write(Record(content));
+    fn persist(&mut self, record: Record, cx: &mut Context) {
+        self.recovery.apply(&record);
+        self.last_write = cx.write(record);
     }
 
-    /// Wraps a message for a channel.
-    pub(super) fn packet(&self, number: u64, body: Body) -> Packet {
+    /// The message that carries `body` on a channel.
+    pub(super) fn channel_message(&self, number: u64, body: Body) -> Message {
         let is_checkpoint =
             snapshot_of(&body).is_some_and(|it| self.recovery.to_save.contains(&it));
-        let message = Message::Channel(number, body);
-        Packet(Payload::Bank { message, round: self.recovery.round, is_checkpoint })
+        Message::Channel { number, body, round: self.recovery.round, is_checkpoint }
     }
 
-    /// A transfer or marker from before a rollback is dropped, because its send has been undone or
-    /// is replayed from the checkpoint. A stopped branch ignores its clients, who will retry.
-    pub(super) fn on_packet(&mut self, from: NodeId, packet: &Packet, cx: &mut Context) {
-        match &packet.0 {
-            Payload::Rollback(offer) => self.on_rollback(from, offer, cx),
-            Payload::Bank {
-                message: message @ Message::Channel(_, body),
-                round,
-                is_checkpoint,
-            } => {
-                if *round != self.recovery.round {
-                    return;
-                }
-                self.recovery.to_save.extend(snapshot_of(body).filter(|_| *is_checkpoint));
-                if self.recovery.is_stopped() {
-                    self.recovery.early.push((from, message.clone()));
-                } else {
-                    self.on_message(from, message, cx);
-                }
-            }
-            Payload::Bank { .. } if self.recovery.is_stopped() => {}
-            Payload::Bank { message, .. } => self.on_message(from, message, cx),
+    /// Handles a channel message of the current round. A stopped branch keeps it for later.
+    pub(super) fn on_channel(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        body: &Body,
+        is_checkpoint: bool,
+        cx: &mut Context,
+    ) {
+        self.recovery.to_save.extend(snapshot_of(body).filter(|_| is_checkpoint));
+        if self.recovery.is_stopped() {
+            self.recovery.early.push((from, number, body.clone()));
+        } else {
+            self.receive(from, number, body, cx);
         }
     }
 
@@ -171,7 +164,7 @@ impl Branch {
 
     fn save(&mut self, checkpoint: Checkpoint, cx: &mut Context) {
         cx.event(Event::Save).epoch(checkpoint.balance).index(checkpoint.number).emit();
-        self.persist(Content::Checkpoint(checkpoint), cx);
+        self.persist(Record::Checkpoint(checkpoint), cx);
     }
 
     /// The other branches have reported their parts, which they do only after syncing them. The
@@ -194,7 +187,7 @@ impl Branch {
     /// always starts a round that nobody can have completed.
     pub(super) fn stop(&mut self, round: u64, has_restarted: bool, cx: &mut Context) {
         self.abandon_snapshots_and_channels();
-        self.persist(Content::Stopped(round), cx);
+        self.persist(Record::Stopped(round), cx);
         cx.event(Event::Rollback).index(round).emit();
         let recovery = &mut self.recovery;
         recovery.early.clear();
@@ -205,11 +198,11 @@ impl Branch {
         recovery.offers = alloc::vec![None; cx.servers().into()];
         recovery.offers[cx.id().index()] = Some(offer.clone());
         for peer in cx.peers() {
-            cx.send(peer, Packet(Payload::Rollback(offer.clone())), self.last_write);
+            cx.send(peer, Message::Rollback(offer.clone()), self.last_write);
         }
     }
 
-    fn on_rollback(&mut self, from: NodeId, offer: &Rc<Offer>, cx: &mut Context) {
+    pub(super) fn on_rollback(&mut self, from: NodeId, offer: &Rc<Offer>, cx: &mut Context) {
         if offer.round > self.recovery.round {
             self.stop(offer.round, false, cx);
         } else if offer.has_restarted
@@ -217,7 +210,7 @@ impl Branch {
         {
             // The sender may have been down when this branch's offer arrived.
             let again = Offer { has_restarted: false, ..Offer::clone(own) };
-            cx.send(from, Packet(Payload::Rollback(Rc::new(again))), self.last_write);
+            cx.send(from, Message::Rollback(Rc::new(again)), self.last_write);
         }
         if offer.round == self.recovery.round && self.recovery.is_stopped() {
             self.recovery.offers[from.index()] = Some(offer.clone());
@@ -238,7 +231,7 @@ impl Branch {
         let Some(line) = line else { return };
         let (me, round) = (cx.id().index(), self.recovery.round);
         let own = line[me];
-        self.persist(Content::Restored { round, number: own.number }, cx);
+        self.persist(Record::Restored { round, number: own.number }, cx);
         let offered = offers.iter().flat_map(|offer| &offer.checkpoints);
         self.number_after(offered.map(|it| it.number).max().unwrap_or(0));
         self.balance = own.balance;
@@ -258,8 +251,8 @@ impl Branch {
             cx.event(Event::Replay).peer(from).epoch(amount).index(own.number).emit();
         }
         cx.event(Event::Recovered).epoch(self.balance).index(round).emit();
-        for (from, message) in core::mem::take(&mut self.recovery.early) {
-            self.on_message(from, &message, cx);
+        for (from, number, body) in core::mem::take(&mut self.recovery.early) {
+            self.receive(from, number, &body, cx);
         }
     }
 }

@@ -2,7 +2,7 @@
 //! lists.
 
 use super::message::{Body, Message};
-use super::{Node, Packet, Snapshot};
+use super::{Node, Snapshot};
 use crate::process::NodeId;
 use crate::world::{Exchange, Reason, WhyNot, WorldView};
 use alloc::format;
@@ -45,6 +45,6 @@ pub(super) fn waits(view: &WorldView<Snapshot>) -> Vec<WhyNot> {
     view.servers().filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
-fn is_marker(packet: &Packet, snapshot: u64) -> bool {
-    matches!(packet.message(), Some(Message::Channel(_, Body::Marker(known))) if *known == snapshot)
+fn is_marker(message: &Message, snapshot: u64) -> bool {
+    matches!(message, Message::Channel { body: Body::Marker(known), .. } if *known == snapshot)
 }

@@ -35,8 +35,8 @@ impl<'a> Cut<'a> {
         let parts = view.servers().map(|id| history::recorded(view, past, id, number)).collect();
         let mut cut = Cut { view, number, parts, coming: Vec::new() };
         let bodies = || {
-            view.flights().filter_map(|(flight, packet)| match packet.message()? {
-                Message::Channel(sequence, body) => {
+            view.flights().filter_map(|(flight, message)| match message {
+                Message::Channel { number: sequence, body, .. } => {
                     Some(((flight.from, flight.to), *sequence, body))
                 }
                 _ => None,

@@ -6,7 +6,7 @@ mod history;
 mod recovery;
 
 use super::message::{Body, Message};
-use super::{Branch, Node, Packet, Snapshot};
+use super::{Branch, Node, Snapshot};
 use crate::kit::*;
 use crate::stamps::wall_text;
 use alloc::format;
@@ -36,9 +36,12 @@ fn fill(is_complete: bool) -> Fill {
     if is_complete { Fill::Settled } else { Fill::Pending }
 }
 
-pub(super) fn label(packet: &Packet) -> Option<Chip> {
-    let Some(message) = packet.message() else { return Some(Chip::outlined("roll back")) };
-    let Message::Channel(_, body) = message else { return None };
+pub(super) fn label(message: &Message) -> Option<Chip> {
+    let body = match message {
+        Message::Channel { body, .. } => body,
+        Message::Rollback(_) => return Some(Chip::outlined("roll back")),
+        Message::Request(..) | Message::Reply(..) => return None,
+    };
     let chip = match body {
         Body::Transfer(amount) => return Some(Chip::outlined(money(*amount))),
         Body::Marker(_) => Chip::settled("M"),
