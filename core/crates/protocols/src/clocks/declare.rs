@@ -5,33 +5,12 @@ use crate::kit::Field::{From, Index, Node, To};
 use crate::kit::Synchrony::{Asynchronous, Synchronous};
 use crate::kit::*;
 
-choices! {
-    /// The values of `set clock`. The released `ClockKind` has its variants in a different order.
-    enum Clock {
-        Lamport = "lamport",
-        Vector = "vector",
-        Hlc = "hlc",
-        Wall = "wall",
-    }
-}
-
-impl Setting for ClockKind {
-    fn read(values: &[(u64, u64)], setup: &Setup) -> Self {
-        match Clock::read(values, setup) {
-            Clock::Lamport => ClockKind::Lamport,
-            Clock::Vector => ClockKind::Vector,
-            Clock::Hlc => ClockKind::Hlc,
-            Clock::Wall => ClockKind::Wall,
-        }
-    }
-}
-
 config! {
     /// The parameters and rules of a run.
     #[derive(Clone, Copy, Debug, Hash)]
     pub struct Config {
         pub(super) clock: ClockKind = choice(
-            "clock", Clock::TABLE, "Which kind of clock gives events their timestamps."),
+            "clock", ClockKind::TABLE, "Which kind of clock gives events their timestamps."),
         pub(super) storage: bool = switch("storage", "Whether a process keeps its clock on disk."),
         pub(super) chatter_us: u64 = duration("chatter", 0, 0..=secs(60), Scale::MinLatency,
             "The average time between a process's spontaneous events; 0 turns them off."),

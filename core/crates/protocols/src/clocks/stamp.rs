@@ -1,6 +1,7 @@
 //! A process's clock of the chosen kind, and the stamp that it gives an event.
 
 use super::rules::{Rule, Rules};
+use crate::kit::choices;
 use crate::process::NodeId;
 use crate::stamps::wall_text;
 use alloc::string::{String, ToString};
@@ -8,17 +9,18 @@ use alloc::vec::Vec;
 use core::cmp::Ordering;
 use happens_before_primitives::clocks::{Hlc, Lamport, VectorClock};
 
-/// Which clock stamps the events.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum ClockKind {
-    /// The physical time of day.
-    Wall,
-    /// A Lamport clock.
-    Lamport,
-    /// A vector clock (Fidge and Mattern).
-    Vector,
-    /// A hybrid logical clock.
-    Hlc,
+choices! {
+    /// Which clock stamps the events.
+    pub enum ClockKind {
+        /// A Lamport clock.
+        Lamport = "lamport",
+        /// A vector clock (Fidge and Mattern).
+        Vector = "vector",
+        /// A hybrid logical clock.
+        Hlc = "hlc",
+        /// The physical time of day.
+        Wall = "wall",
+    }
 }
 
 /// An event's timestamp, which is also the clock's state after that event.

@@ -31,7 +31,7 @@ choices! {
 
 config! {
     /// The parameters and rules of a run.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    #[derive(Clone, Debug, Hash)]
     pub struct Config {
         pub(super) rules: Rules,
         pub(super) exchange: Exchange = choice("exchange", Exchange::TABLE,
@@ -55,21 +55,7 @@ config! {
         pub(super) retry: RetryPolicy =
             client_timeout(ms(150)).about("How long a client waits before it asks the next node.");
             client_tries(20),
-    }
-}
-
-/// The parameters of a run, and the server that each client contacts first.
-#[derive(Clone, Debug)]
-pub struct Configs {
-    pub(super) config: Config,
-    pub(super) first_servers: FirstServers,
-}
-
-impl Settings for Configs {
-    const PARAMS: &'static [Param] = Config::PARAMS;
-
-    fn new(setup: &Setup) -> Configs {
-        Configs { config: Config::new(setup), first_servers: setup.first_servers.clone() }
+        pub(super) first_servers: FirstServers,
     }
 }
 

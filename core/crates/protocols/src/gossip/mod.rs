@@ -19,7 +19,7 @@ mod situation;
 mod tests;
 mod why_not;
 
-pub use declare::{Config, Configs, Exchange, Stop};
+pub use declare::{Config, Exchange, Stop};
 pub use message::{Call, Heard, Message, Record, Stamp, Town, Update};
 pub use rules::{Rule, Rules};
 
@@ -53,15 +53,15 @@ nodes! {
         type Request = Call;
         type Response = Heard;
         type Timer = Timer;
-        type Config = Configs;
+        type Config = Config;
     }
 }
 
 impl ClientProtocol for Node {
     stock_client!(Message::Request, Message::Reply, Timer::Retry, State::Client);
 
-    fn client(configs: &Configs, cx: &Context<Node>) -> Client<Node> {
-        Client::new(first_server(cx, &configs.first_servers, 0), configs.config.retry)
+    fn client(config: &Config, cx: &Context<Node>) -> Client<Node> {
+        Client::new(first_server(cx, &config.first_servers, 0), config.retry)
     }
 }
 
@@ -75,7 +75,7 @@ impl Protocol for Gossip {
     const NAMES: Names = Names::aliases(&["epidemic", "gossip-protocol"]);
 
     hooks! {
-        config = Configs::new,
+        config = Config::new,
         judgement = |view, check| view.checker().judgement(check),
         examine_loss = nothing_at_stake,
         waits = why_not::waits,

@@ -146,7 +146,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         let colour = if phase == Phase::Susceptible { 0 } else { colour };
         Row::new(name).cell(Chip::new(fill, counts[phase as usize]).colour(colour)).note(meaning)
     };
-    let round = format!("Round {}", view.now_us() / view.config().config.round_us);
+    let round = format!("Round {}", view.now_us() / view.config().round_us);
     let table = if view.kernel().servers <= LISTED_MAX {
         let rows = view.servers().map(|id| node_row(view, id, latest));
         Table::new(round, "colour is the stamp").columns(["value", "stamp"]).rows(rows)

@@ -4,7 +4,7 @@
 use super::declare::{Event, State};
 use super::message::{Call, Heard, Message, Record, Stamp, Update, Updates, matching};
 use super::rules::Rule;
-use super::{Config, Configs, Exchange, Node, Stop, Timer};
+use super::{Config, Exchange, Node, Stop, Timer};
 use crate::kit::*;
 use alloc::format;
 
@@ -25,7 +25,7 @@ pub struct Item {
 /// A server's state.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
-    config: Config,
+    config: Rc<Config>,
     /// The latest update of each key.
     pub items: Vec<Item>,
     /// Rounds so far.
@@ -38,12 +38,11 @@ pub struct Server {
 
 impl Actor<Node> for Server {
     fn boot(
-        configs: &Rc<Configs>,
+        config: &Rc<Config>,
         disk: Disk<Record>,
         cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
-        let config = configs.config;
-        let mut server = Server { config, items: Vec::new(), round: 0, count: 0, changes: 0 };
+        let mut server = Server { config: config.clone(), items: Vec::new(), round: 0, count: 0, changes: 0 };
         replay(disk, |record, _| match record {
             Record::Update(update) => server.put(update.clone()),
             Record::Forgotten(key) => server.items.retain(|item| item.update.key != *key),
