@@ -28,9 +28,6 @@ test.each([
   ["with another field", withField("comment", "Week 3")],
   ["with a time zone", withField("exported", "2026-01-02T04:04:05.678+01:00")],
   ["with odd spaces in the name", withField("name", " Zoë\n李\0")],
-  ["in UTF-16", utf16(`\uFEFF${TEXT}`)],
-  ["in UTF-16 without a BOM", utf16(TEXT)],
-  ["in big-endian UTF-16", utf16(`\uFEFF${TEXT}`).swap16()],
 ])("a file reads the same %s", async (_, content) => {
   expect(await read(content)).toEqual(PROGRESS);
 });
@@ -41,10 +38,8 @@ test.each([
   ["is empty", " \n"],
   ["not a progress file", "protocol raft\n"],
   ["not a progress file", "null"],
-  ["not a progress file", new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff])],
   ["not a progress file", "[".repeat(1_000_000)],
   ["cut off", TEXT.slice(0, 200)],
-  ["encoding", Buffer.from(TEXT, "latin1")],
   ["newer version", withField("version", 2)],
   ["“version”", withField("version", "one")],
   ["“name”", withField("name", "x".repeat(101))],
@@ -55,4 +50,14 @@ test.each([
   ["larger than 10 MB", new Uint8Array(11e6)],
 ])("an error names the file, and says: %s", async (cause, content) => {
   await expect(read(content)).rejects.toThrow(new RegExp(`^“zoe.json” cannot be used.*${cause}`));
+});
+
+test.each([
+  ["in Latin-1", Buffer.from(TEXT, "latin1")],
+  ["in UTF-16", utf16(`\uFEFF${TEXT}`)],
+  ["in big-endian UTF-16", utf16(`\uFEFF${TEXT}`).swap16()],
+  ["in UTF-16 whose bytes are also valid UTF-8", utf16(withField("name", "Zoe"))],
+  ["that is a picture", new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff])],
+])("a file %s is refused with the cause and the cure", async (_, content) => {
+  await expect(read(content)).rejects.toThrow(/^“zoe.json”.*not UTF-8 text.*save it as UTF-8/);
 });

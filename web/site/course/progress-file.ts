@@ -54,17 +54,11 @@ export async function readProgressFile(file: File): Promise<ProgressFile> {
   }
 }
 
-/** JSON begins with an ASCII character, so UTF-16 shows in the first two bytes even without a BOM. */
 function decoded(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const isLittle = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
-  const isBig = (first === 0xfe && second === 0xff) || first === 0;
-  const encoding = isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8";
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
-    const isOurs = new TextDecoder().decode(bytes).includes(FORMAT);
-    throw new BadFile(isOurs ? texts.fileNotUnicode : texts.notAProgressFile);
+    throw new BadFile(texts.fileNotUtf8);
   }
 }
 
@@ -90,6 +84,8 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 
 function fieldsOf(text: string): Record<string, unknown> {
   if (text.trim() === "") throw new BadFile(texts.fileIsEmpty);
+  // JSON has no NUL characters, but UTF-16 that is read as UTF-8 is full of them.
+  if (text.includes("\0")) throw new BadFile(texts.fileNotUtf8);
   try {
     const value: unknown = JSON.parse(text.trim());
     return isRecord(value) ? value : {};

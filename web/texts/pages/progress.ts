@@ -35,8 +35,8 @@ export const fileTooLarge = (megabytes: number) =>
 export const fileIsEmpty = "It is empty.";
 export const notAProgressFile =
   "It is not a progress file. “Export progress” on the course page creates one.";
-export const fileNotUnicode =
-  "It has been saved in an encoding other than UTF-8 or UTF-16. Export it again.";
+export const fileNotUtf8 =
+  "It is not UTF-8 text. If it is a progress file, save it as UTF-8 or export it again.";
 export const fileIsDamaged = (cause: string) =>
   `It is cut off or is no longer valid JSON (${cause}). Export it again.`;
 export const fileIsNewer =
