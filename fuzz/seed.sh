@@ -16,8 +16,8 @@ for file in "$root"/core/crates/protocols/src/system/scenarios/*.hb "$corpus/sce
 done
 cp "$faults"/files/*.edn "$corpus/edn"
 cp "$faults"/files/*.{log,txt,json,jsonl,gz,edn} "$corpus/text_log"
-cp "$root/tests/compat/stored/stored.jsonl" "$corpus/recording"
-cp "$root"/tests/compat/programs-5bf15d32/*.hb "$corpus/scenario"
+cp "$root/tests/stored/recording-1/basic.jsonl" "$corpus/recording"
+cp "$root"/tests/stored/scenario-1/*.hb "$root"/tests/tutorial/ids/scenarios/*.hb "$corpus/scenario"
 printf 'protocol raft-lab\nmodule "my node.wasm" --fast\nend 5s\n' > "$corpus/scenario/module.hb"
 "$root/node_modules/.bin/wasm-as" "$root/fuzz/seeds/calls.wat" --output "$corpus/module/calls.wasm"
 awk -v RS= -v folder="$corpus/node_output" '{ print > (folder "/" NR ".jsonl") }' "$root/fuzz/seeds/node_output.txt"

@@ -3,10 +3,7 @@
 mod claims;
 mod command;
 mod common;
-mod compat;
 mod compat_commands;
-mod compat_names;
-mod compat_scenarios;
 mod design;
 mod faults;
 mod files;
@@ -16,7 +13,8 @@ mod layers;
 mod maelstrom;
 mod open;
 mod protocol_names;
-#[path = "../../tests/rust/released_scenarios.rs"]
-mod released_scenarios;
+mod stored;
+mod stored_names;
+mod stored_scenarios;
 mod streams;
 mod verdicts;

@@ -292,7 +292,7 @@ test("an assignment is a link, the table scores it, and the command writes the s
   page,
   browser,
 }, info) => {
-  const released = readFileSync("tests/compat/stored-7387fcc0/progress.json");
+  const released = readFileSync("tests/stored/progress-1/basic.json");
   const cheat = progressOf("=Eve", {
     [keyOf(DETECTOR)]: { patch: ["+loss 0%"], usedSolution: false },
   });

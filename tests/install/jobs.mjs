@@ -21,8 +21,8 @@ import { ROOT } from "../../scripts/lib/stages.mjs";
 import { HAS_ENGINES } from "../../scripts/build/steps.mjs";
 import { pageWithProgram } from "../own-node.mjs";
 
-const SCENARIO = join(ROOT, "tests/compat/stored/stored.hb");
-const RECORDING = join(ROOT, "tests/compat/stored/stored.jsonl");
+const SCENARIO = join(ROOT, "tests/stored/scenario-1/basic.hb");
+const RECORDING = join(ROOT, "tests/stored/recording-1/basic.jsonl");
 const TEXT = readFileSync(SCENARIO, "utf8");
 const DIGEST = /"digest":"(\w{16})"/.exec(readFileSync(RECORDING, "utf8"))?.[1];
 const STALE_READ = `{:process 0 :type :invoke :f :write :value 1}

@@ -165,12 +165,13 @@ test.each(sample(lessons, 8))(
 );
 
 test.each([
-  ["7387fcc0", 44, []],
-  ["23ff923f", 47, ["solution"]],
-  ["605aec2d", 6, ["failed"]],
-  ["0538a162", 25, Array<string>(6).fill("failed")],
-])("a progress file of %s has its %i verified answers", async (release, verified, others) => {
-  const content = readFileSync(`tests/compat/stored-${release}/progress.json`, "utf8");
+  ["basic.json", 44, []],
+  ["used-solution.json", 47, ["solution"]],
+  ["answers.json", 6, ["failed"]],
+  ["essentials-12.json", 25, Array<string>(6).fill("failed")],
+  ["essentials-15.json", 34, []],
+])("the stored %s has its %i verified answers", async (name, verified, others) => {
+  const content = readFileSync(`tests/stored/progress-1/${name}`, "utf8");
   const gradebook = new Gradebook(lessons);
   gradebook.add("a.json", await readProgressFile(new File([content], "a.json")));
   await gradeAll(gradebook);

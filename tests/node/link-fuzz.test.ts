@@ -1,15 +1,16 @@
 // Fuzzes the parser of share links.
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { expect } from "vitest";
-import { entriesOf } from "../../scripts/released-api/scenarios.mjs";
 import { BadLink, packFragment, unpackFragment } from "../../web/player/features/export/share.js";
 import { below, fuzz, mutator, pick } from "./fuzzing.js";
 
 const LONGEST_TEXT = 400_000;
 
-const SCENARIOS = entriesOf("2084938").map(({ copy }) => copy);
-const STORED = readFileSync("tests/compat/stored/link.txt", "utf8").trim().replace(/^.*?#/, "");
+const SCENARIOS = globSync("tests/stored/**/*.hb")
+  .toSorted()
+  .map((path) => readFileSync(path, "utf8"));
+const STORED = readFileSync("tests/stored/link-1/basic.txt", "utf8").trim().replace(/^.*?#/, "");
 const PIECES = String.raw`& = % %00 %ff %26 + # - _ . &t= &p= &n= &d= &v= &w= 1e21 -1 NaN 0x10
   9007199254740993 n1-0-0 n1-1001-0 __proto__ é 😀`
   .split(/\s+/)

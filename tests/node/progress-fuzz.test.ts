@@ -6,7 +6,7 @@ import { proofOf, scenarioOf } from "../../web/site/course/proof.js";
 import { fileUnreadable } from "../../web/texts/pages.js";
 import { below, fuzz, mutator, pick } from "./fuzzing.js";
 
-const SCENARIO = readFileSync("tests/compat/stored/stored.hb", "utf8");
+const SCENARIO = readFileSync("tests/stored/scenario-1/basic.hb", "utf8");
 const VALUES = String.raw`null true -1 1e999 "" [] {} [[]] ["+"] {"patch":[]} "__proto__" "\ud800"
   "+275760-09-13T00:00:00.001Z"`.split(/\s+/);
 const mutate = mutator([

@@ -49,10 +49,7 @@ fn the_catalogue_and_the_stored_files_survive_the_round_trip() {
     }
     // One is invalid on purpose, and the others name a protocol that is not built in.
     unread.sort();
-    assert_eq!(
-        unread,
-        ["echo-node.hb", "invalid.hb", "program.hb", "same-id-twice.hb", "seed-3.hb"]
-    );
+    assert_eq!(unread, ["invalid.hb", "program.hb", "same-id-twice.hb", "seed-3.hb"]);
 }
 
 #[test]

@@ -423,14 +423,17 @@ fn strings(value: &serde_json::Value) -> Vec<&str> {
 }
 
 #[test]
-fn released_recordings_open_with_all_their_events_and_diagrams() {
-    for file in [
-        include_str!("../compat/stored-5bf15d32/chord-lookup.jsonl"),
-        include_str!("../compat/stored-5bf15d32/write-skew.jsonl"),
-        include_str!("../compat/stored-23ff923f/design.jsonl"),
-        include_str!("../compat/stored-23ff923f/violation.jsonl"),
-        include_str!("../compat/stored-605aec2d/library.jsonl"),
-        include_str!("../compat/stored-0538a162/stall.jsonl"),
+fn stored_recordings_open_with_all_their_events_and_diagrams() {
+    for (file, has_diagram) in [
+        (include_str!("../stored/recording-1/basic.jsonl"), false),
+        (include_str!("../stored/recording-1/diagram-of-chord.jsonl"), true),
+        (include_str!("../stored/recording-1/diagram-of-transactions.jsonl"), true),
+        (include_str!("../stored/recording-1/series.jsonl"), true),
+        (include_str!("../stored/recording-1/points.jsonl"), true),
+        (include_str!("../stored/recording-1/harness-violation.jsonl"), true),
+        (include_str!("../stored/recording-1/harness-steps.jsonl"), true),
+        (include_str!("../stored/recording-1/harness-stall.jsonl"), true),
+        (include_str!("../stored/recording-1/names-and-words.jsonl"), true),
     ] {
         let parse = |line| serde_json::from_str(line).expect("JSON");
         let lines: Vec<serde_json::Value> = file.lines().map(parse).collect();
@@ -450,7 +453,7 @@ fn released_recordings_open_with_all_their_events_and_diagrams() {
                 compared += 1;
             }
         }
-        assert!(compared > 0, "{title} has no diagram");
+        assert_eq!(compared > 0, has_diagram, "{title}");
 
         recorded.seek(recorded.end_us());
         let mut verdicts = recorded.verdicts();
