@@ -14,7 +14,7 @@ const USAGE =
 /** New seeds begin below this. Some tests compute with their seed. */
 const FIRST_SEED_MAX = 1_000_000_000;
 const LARGER_SUITES = `These were the quick tests. There are larger suites:
-  npm run test:ci    The other tests of every push: unit tests, random runs, the whole page and the releases
+  npm run test:ci    The other tests of every push: unit tests, random runs, the whole page and stored files
   npm run test:all   Both with all their seeds, and the long tests, which take a night`;
 
 const { values, positionals } = commandLine(USAGE, () => {
@@ -47,10 +47,8 @@ if (firstSeed !== undefined) process.env["HAPPENS_BEFORE_FIRST_SEED"] = firstSee
 
 // The parts read the environment.
 const { CI_PARTS, QUICK_PARTS, SHORT_PARTS } = await import("./test/parts.mjs");
-const { LONG_PARTS, OUTSIDE_CRATES } = await import("./test/long-parts.mjs");
+const { LONG_PARTS } = await import("./test/long-parts.mjs");
 const { LINT_PARTS } = await import("./test/lint-parts.mjs");
-/** Released command lines, such as `npm test -- lint` and `npm test -- manifests`, name these. */
-const onRequest = values.all ? LINT_PARTS : [...LINT_PARTS, OUTSIDE_CRATES];
 
 /** The npm script, what it runs without words, and the parts that words choose from. */
 function suite() {
@@ -62,13 +60,13 @@ function suite() {
 const { script, usual, parts } = suite();
 
 if (values.list) {
-  const named = [...(usual === QUICK_PARTS ? CI_PARTS : []), ...onRequest];
+  const named = [...(usual === QUICK_PARTS ? CI_PARTS : []), ...LINT_PARTS];
   console.log(`${listOf(usual)}\n\nOnly if you name them:\n${listOf(named)}`);
 } else {
   const chosen =
     positionals.length === 0
       ? usual
-      : commandLine(USAGE, () => choose(parts, positionals, onRequest));
+      : commandLine(USAGE, () => choose(parts, positionals, LINT_PARTS));
   if (firstSeed !== undefined) {
     const words = positionals.map((word) => (word.includes(" ") ? `"${word}"` : word));
     const args = [...words, "--first-seed", firstSeed].join(" ");

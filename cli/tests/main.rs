@@ -3,7 +3,6 @@
 mod claims;
 mod command;
 mod common;
-mod compat_commands;
 mod design;
 mod faults;
 mod files;

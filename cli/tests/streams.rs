@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::{Command, Output, Stdio};
 use tempfile::TempDir;
 
-/// A line for every subcommand, with its exit code. The files are those of the released command lines.
+/// A line for every subcommand, with its exit code. The files are in `streams-files/`.
 const LINES: &[(&str, i32)] = &[
     ("--help", 0),
     ("run unmet.hb", 1),
@@ -42,7 +42,7 @@ const LINES: &[(&str, i32)] = &[
 
 fn run(line: &str, stdout: Stdio, stderr: Stdio) -> Output {
     let place = TempDir::new().expect("a folder");
-    let files = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/compat/commands/files");
+    let files = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/streams-files");
     for file in files.read_dir().expect("the files").flatten() {
         fs::copy(file.path(), place.path().join(file.file_name())).expect("a copy");
     }

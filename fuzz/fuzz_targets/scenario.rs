@@ -1,9 +1,7 @@
-//! Any text is a scenario or gets diagnostics. Formatting a scenario keeps its meaning, and so does
-//! converting it to the released syntax tree.
+//! Any text is a scenario or gets diagnostics. Formatting a scenario keeps its meaning.
 #![no_main]
 
-use happens_before::language::{Scenario, completions, parse};
-use happens_before::scenario as released;
+use happens_before::language::{completions, parse};
 use happens_before_maelstrom::VOCABULARIES;
 use libfuzzer_sys::fuzz_target;
 use std::hint::black_box;
@@ -15,7 +13,6 @@ fuzz_target!(|text: &str| {
             let formatted = scenario.to_string();
             let reread = parse(&formatted, VOCABULARIES).expect("a formatted scenario parses");
             assert_eq!(reread.to_string(), formatted, "formatting twice changes nothing");
-            assert_eq!(Scenario::from(&released::Scenario::from(&scenario)), scenario);
             for statement in &scenario.statements {
                 black_box((statement.picture_note(), statement.run_note()));
                 black_box(statement.directives().count());

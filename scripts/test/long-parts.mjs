@@ -90,19 +90,6 @@ function inOtherBrowser(browser) {
   };
 }
 
-/** @type {Part} */
-export const OUTSIDE_CRATES = {
-  name: "outside-crates",
-  needs: [TOOLCHAIN],
-  waits: true,
-  checks: [
-    {
-      name: "manifests that select protocols, and released ones",
-      compile: () => run(process.execPath, ["tests/selection/manifests.mjs"]),
-    },
-  ],
-};
-
 /** @type {Part[]} */
 export const LONG_PARTS = [
   {
@@ -125,7 +112,17 @@ export const LONG_PARTS = [
   },
   GO_PART,
   JIT_PART,
-  OUTSIDE_CRATES,
+  {
+    name: "outside-crates",
+    needs: [TOOLCHAIN],
+    waits: true,
+    checks: [
+      {
+        name: "manifests that select protocols",
+        compile: () => run(process.execPath, ["tests/selection/manifests.mjs"]),
+      },
+    ],
+  },
   {
     name: "sweeps",
     needs: [TOOLCHAIN, ...QUICKJS, BUILT_COMMAND],

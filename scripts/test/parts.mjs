@@ -53,9 +53,8 @@ export const SHORT_PARTS = [
     needs: BUILT_PACKAGE,
     checks: [
       SIZE,
-      node("package compatibility", "tests/package/compat.mjs"),
+      node("samples of the package", "tests/package/samples.mjs"),
       node("workers of the package", "tests/package/workers.mjs"),
-      node("package declarations", "tests/package/declarations.mjs"),
     ],
   },
   {

@@ -140,11 +140,8 @@ async function playsTheScenario(page) {
 export async function checkNpm(...source) {
   const folder = folderFor("npm");
   writeFileSync(join(folder, "package.json"), '{ "private": true, "type": "module" }');
-  const { devDependencies } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
-  const tools = ["markdown-it", "remark"].map((name) => `${name}@${devDependencies[name]}`);
-  run(folder, "npm", "install", "--no-audit", "--no-fund", ...source, ...tools);
-  cpSync(join(ROOT, "tests/compat/js/use.mjs"), join(folder, "use.mjs"));
-  run(folder, process.execPath, "use.mjs");
+  run(folder, "npm", "install", "--no-audit", "--no-fund", ...source);
+  run(folder, process.execPath, join(ROOT, "tests/package/samples.mjs"), folder);
   const installed = join(folder, "node_modules/happens-before");
   checkSkill(installed);
   const platform = `${process.platform}-${process.arch}`;
@@ -210,14 +207,35 @@ export async function checkPip(source) {
   assert.ok(!existsSync(join(folder, "site/happens-before/index.html")));
 }
 
+/** Makes the crate that "Write a protocol" describes. */
+function writeTutorial(folder, dependency) {
+  const manifest = `[package]
+name = "ids"
+edition = "2024"
+
+[dependencies]
+happens-before = ${dependency}
+
+[dev-dependencies]
+happens-before-test = ${dependency}
+`;
+  const root = `extern crate alloc;
+use happens_before::kit;
+pub mod ids;
+#[cfg(test)]
+mod chaos;
+`;
+  writeFileSync(join(folder, "Cargo.toml"), manifest);
+  cpSync(join(ROOT, "tests/tutorial/ids/mod.rs"), join(folder, "src/ids.rs"));
+  cpSync(join(ROOT, "tests/tutorial/chaos.rs"), join(folder, "src/chaos.rs"));
+  writeFileSync(join(folder, "src/lib.rs"), root);
+}
+
 /** `dependency` gives what follows a crate's name in Cargo.toml, `command` what follows
  * `cargo install`; `config` is passed to every call of cargo. Only packed crates carry QuickJS. */
 export function checkCargo({ dependency, command, config = [], hasQuickJs = false }) {
   const folder = folderFor("cargo");
-  cpSync(join(ROOT, "tests/compat/rust"), folder, { recursive: true });
-  const manifest = readFileSync(join(folder, "Cargo.toml"), "utf8");
-  const own = manifest.replaceAll(/^(happens-before\S* = ).*$/gm, `$1${dependency}`);
-  writeFileSync(join(folder, "Cargo.toml"), own);
+  writeTutorial(folder, dependency);
   run(folder, "cargo", "test", "--quiet", ...config);
 
   // Cargo assumes that its git checkouts never change. In the shared folder, it would take what

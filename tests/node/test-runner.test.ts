@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { allProtocols } from "../../scripts/lib/protocols.mjs";
 import { choose } from "../../scripts/test/choose.mjs";
 import { LINT_PARTS } from "../../scripts/test/lint-parts.mjs";
-import { LONG_PARTS, OUTSIDE_CRATES } from "../../scripts/test/long-parts.mjs";
+import { LONG_PARTS } from "../../scripts/test/long-parts.mjs";
 import { CI_PARTS, QUICK_PARTS, SHORT_PARTS } from "../../scripts/test/parts.mjs";
 import { groupsOf } from "../../scripts/test/protocol-tests.mjs";
 import { slowestTests, table } from "../../scripts/test/report.mjs";
@@ -13,7 +13,7 @@ import { timingsIn } from "../../scripts/test/rust-tests.mjs";
 
 const PARTS = [...SHORT_PARTS, ...LONG_PARTS];
 
-const chosen = (...words: string[]) => choose(SHORT_PARTS, words, [...LINT_PARTS, OUTSIDE_CRATES]);
+const chosen = (...words: string[]) => choose(SHORT_PARTS, words, LINT_PARTS);
 const names = (...words: string[]) =>
   chosen(...words).flatMap(({ checks }) => checks.map(({ name }) => name));
 const namesOf = (parts: { name: string }[]) => parts.map(({ name }) => name).toSorted();
@@ -80,11 +80,11 @@ test("a word chooses a part, or else the checks that contain it", () => {
   expect(() => names("lint", "sweeps")).toThrow("No part or check is called “sweeps”");
 });
 
-test("the lint and the outside crates run only if they are named", () => {
+test("the lint runs only if it is named", () => {
   expect(chosen()).toEqual(SHORT_PARTS);
   expect(names("unit", "format")).toEqual(["unit tests", "Rust format", "TypeScript format"]);
   expect(names("lint")).toEqual(["Rust lint", "TypeScript lint", "Python lint and types"]);
-  expect(namesOf(chosen("scripts", "manifests"))).toEqual(["outside-crates", "scripts"]);
+  expect(namesOf(chosen("scripts"))).toEqual(["scripts"]);
 });
 
 test("each protocol is in one group, which changes with the seed and has no stranger beside Raft", () => {

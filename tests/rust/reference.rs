@@ -1,7 +1,8 @@
 //! The scenario language's reference matches what the protocols and the parser really do.
 
+use happens_before::language::reference::STATEMENTS;
+use happens_before::protocols::VOCABULARIES;
 use happens_before::run::Run;
-use happens_before::scenario::reference::STATEMENTS;
 
 /// Writing out a statement's documented default does not change the run.
 #[test]
@@ -17,4 +18,16 @@ fn documented_defaults_are_the_real_defaults() {
     for meaning in STATEMENTS.iter().filter(|meaning| !meaning.unless.is_empty()) {
         assert_eq!(bare, digest(meaning.unless), "{}", meaning.unless);
     }
+}
+
+#[test]
+fn every_name_of_a_protocol_has_one_meaning() {
+    let own = VOCABULARIES.iter().flat_map(|it| it.names.all().chain([it.declaration.name]));
+    let mut related: Vec<&str> =
+        VOCABULARIES.iter().flat_map(|it| it.names.related).copied().collect();
+    related.sort_unstable();
+    related.dedup();
+    let mut names: Vec<&str> = own.chain(related).collect();
+    names.sort_unstable();
+    assert_eq!(names.array_windows().find(|[a, b]| a == b), None);
 }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The folders with tests of ours. The frozen programs in `tests/compat` are left alone.
+/// The folders with tests of ours.
 const FOLDERS: [&str; 7] =
     ["cli", "core", "harness", "histories", "maelstrom", "sandbox", "tests/rust"];
 

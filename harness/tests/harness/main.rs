@@ -1,12 +1,9 @@
 //! Tests of the harness through its public interface: what passes, what fails, and how it is
 //! reported.
 
-extern crate alloc;
-
 mod auction;
 mod buggy_store;
 mod clients;
-mod compat;
 mod connections;
 mod doubts;
 mod failures;
@@ -23,18 +20,19 @@ mod tickets;
 mod varied;
 mod verdicts;
 
-// The released tutorial expects these two names at the root of its crate.
-use {compat::ids, happens_before::kit};
-
 use happens_before_test::Harness;
 use happens_before_test::happens_before::protocols::raft::Raft;
 
-/// `npm run test:ci` runs the released copies of `store` and `auction`, and the other two as doc tests.
 #[test]
-#[ignore = "long"]
 fn protocols_with_and_without_the_kit_survive_chaos() {
     store::survives_chaos();
     auction::no_bid_is_lost();
+}
+
+/// `npm run test:ci` runs these two as doc tests.
+#[test]
+#[ignore = "long"]
+fn nodes_with_and_without_clients_survive_chaos() {
     gossip::every_node_learns_every_value();
     one_server::clients_see_one_copy();
 }

@@ -1,2 +1,0 @@
-import { HappensBefore } from "./widget/element.js";
-export { HappensBefore };
