@@ -9,7 +9,6 @@ import { manualLicences } from "../../scripts/build/licences.mjs";
 import { CHAPTER_LINKS, COURSE_SIDEBARS } from "./course.mjs";
 import { links } from "./links.mjs";
 import { programs } from "./programs.mjs";
-import { writeRedirects } from "./redirects.mjs";
 import { BASE, relative } from "./relative.mjs";
 
 /** The playground's icon. */
@@ -147,7 +146,6 @@ const site = defineConfig({
   },
   buildEnd({ outDir }) {
     copyFileSync(ICON, join(outDir, "icon.svg"));
-    writeRedirects(outDir);
     relative(outDir);
   },
 });

@@ -5,7 +5,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { addresses } from "../../scripts/lib/addresses.mjs";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { allProtocols } from "../../scripts/lib/protocols.mjs";
-import { rustModule } from "./moves.mjs";
 import { BASE } from "./relative.mjs";
 import { protocolIn } from "../../web/shared/scenario-source.js";
 
@@ -30,7 +29,7 @@ function referencePage(href) {
 function rustPage(href) {
   const source = /^(?:\.\.\/)+core\/crates\/primitives\/src\/(\w+)(?:\/mod)?\.rs$/;
   const name = source.exec(href)?.[1];
-  return name === undefined ? undefined : `${BASE}${rustModule(name)}.html`;
+  return name && `${BASE}api/rust/happens_before_primitives/${name}/index.html`;
 }
 
 /** A link to a numbered heading, whose anchor gets an underscore in VitePress but not on the code host. */

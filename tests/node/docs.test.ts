@@ -1,20 +1,9 @@
 // The links of the documentation, as a code host shows it, and the checker that finds broken ones.
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join, posix } from "node:path";
-import { runInNewContext } from "node:vm";
 import { expect, onTestFinished, test } from "vitest";
-import { MOVED_SECTIONS } from "../../docs/.vitepress/moves.mjs";
-import { writeRedirects } from "../../docs/.vitepress/redirects.mjs";
 import { ROOT } from "../../scripts/lib/stages.mjs";
 import { brokenLinks, checkLinks } from "../../scripts/test/links.mjs";
 
@@ -92,65 +81,6 @@ function anchorOf(heading: string): string {
   const words = heading.toLowerCase().match(/[a-z\d]+/g) ?? [];
   return words.join("-").replace(/^\d/, "_$&");
 }
-
-/** The Markdown of a page of the site, which for a generated page is mostly a README or a module's comment. */
-function sourceOf(page: string): string {
-  if (page === GENERATED) return `# The JavaScript package\n${read("package/README.md")}`;
-  const module = /^api\/rust\/happens_before_primitives\/(\w+)/.exec(page)?.[1];
-  if (module) {
-    const path = `core/crates/primitives/src/${module}`;
-    const source = read(existsSync(path) ? `${path}/mod.rs` : `${path}.rs`);
-    return `# ${module}\n${source.replaceAll("//! ", "")}`;
-  }
-  const protocol = /^protocols\/(.+)\.md$/.exec(page)?.[1]?.replaceAll("-", "");
-  return read(protocol ? `core/crates/protocols/src/${protocol}/README.md` : `docs/${page}`);
-}
-
-function anchorsOf(page: string): string[] {
-  const found = [...sourceOf(page).matchAll(/^#+ (.+)|<a id="(.+?)">/gm)];
-  return found.map(([, heading = "", id]) => id ?? anchorOf(heading));
-}
-
-/** A stand-in for the built site: the headings of the course's pages, and the real redirects. */
-function siteWithRedirects(): string {
-  const pages = readdirSync("docs/course", { recursive: true, encoding: "utf8" })
-    .map((file) => `course/${file.replaceAll("\\", "/")}`)
-    .filter((page) => page.endsWith(".md") && !page.endsWith("README.md"))
-    .map((page) => {
-      const headings = anchorsOf(page).map((anchor) => `<h2 id="${anchor}"></h2>`);
-      return [page.replace(".md", ".html"), `<head></head>${headings.join("")}`] as const;
-    });
-  const site = folderWith(Object.fromEntries(pages));
-  writeRedirects(site);
-  return site;
-}
-
-/** The page and the hash at which a browser ends up. */
-function follow(site: string, page: string, hash: string): { page: string; hash: string } {
-  const file = join(site, page.replace(".md", ".html"));
-  const script = existsSync(file) ? /<script>([^]*)<\/script>/.exec(read(file))?.[1] : undefined;
-  let url = new URL(page + hash, "http://localhost/");
-  const replace = (to: string) => void (url = new URL(to, url));
-  runInNewContext(script ?? "", { location: { hash, replace } });
-  return { page: url.pathname.slice(1).replace(".html", ".md"), hash: url.hash };
-}
-
-test("published addresses lead to a page, and their anchors to a section", () => {
-  const site = siteWithRedirects();
-  const lines = read("tests/docs/published-anchors.txt").split("\n");
-  for (const line of lines.filter((text) => /^\w/.test(text))) {
-    const [former = "", ...published] = line.split(" ");
-    expect(sourceOf(follow(site, former, "").page), former).toMatch(/^# /);
-    const lost = published.filter((anchor) => {
-      const { page, hash } = follow(site, former, `#${anchor}`);
-      const anchors = anchorsOf(page);
-      const moved = MOVED_SECTIONS[former.replace(".md", "")]?.[anchor];
-      const isForTheTop = moved !== undefined && !moved.includes("#");
-      return !isForTheTop && !anchors.includes(hash.slice(1));
-    });
-    expect(lost, former).toEqual([]);
-  }
-});
 
 test("missing files and anchors are found, and no other server is asked", async () => {
   const other = await otherServer();
