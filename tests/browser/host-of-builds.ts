@@ -19,24 +19,10 @@ const SCRIPT_HASH = /-([\w-]{8})\.js\b/g;
 const DOCS = `<!doctype html><title>Docs</title><script src="../embed.js"></script>
 <happens-before><pre>protocol raft\nend 1s</pre></happens-before>`;
 
-/**
- * A stand-in for the service worker of release 0.2.0. It saves every file in Workbox's cache, and
- * waits for all tabs to close.
- */
-const releasedWorker = (paths: string[]) => `
-const cacheName = "workbox-precache-v2-" + registration.scope;
-oninstall = (event) =>
-  event.waitUntil(caches.open(cacheName).then((cache) => cache.addAll(${JSON.stringify(paths)})));
-onfetch = (event) => {
-  const address = event.request.url.split("#")[0].replace(/\\/$/, "/index.html");
-  event.respondWith(caches.match(address, { cacheName }).then((it) => it ?? fetch(event.request)));
-};`;
-
 export class Host {
   site = "";
   /** The paths of the files that have been sent in full. */
   sent: string[] = [];
-  servesReleasedWorker = false;
 
   readonly #context: BrowserContext;
   readonly #server = createServer((request, response) => this.#answer(request, response));
@@ -90,8 +76,6 @@ export class Host {
 
   #contentOf(path: string): string | Buffer | undefined {
     if (path === "docs/index.html") return DOCS;
-    if (path === "sw.js" && this.servesReleasedWorker)
-      return releasedWorker(this.#paths.filter((it) => it !== path));
     const file = this.#files.get(path);
     const content = file === undefined ? undefined : readFileSync(join(DIST, file));
     return content && extname(path) in TEXT_TYPES ? this.#deployed(String(content)) : content;

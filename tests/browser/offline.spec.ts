@@ -185,32 +185,6 @@ async function expectWholeSite(page: Page, site: string): Promise<void> {
   await expect(page.getByRole("table")).toContainText("This model");
 }
 
-test("a visitor of release 0.2.0 is updated, and keeps the whole site @long", async ({
-  page,
-  context,
-  host,
-}) => {
-  host.servesReleasedWorker = true;
-  await page.goto(`${host.site}#about`);
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
-  await page.reload();
-  expect(await cacheNames(page)).toEqual([`workbox-precache-v2-${host.site}`]);
-
-  host.servesReleasedWorker = false;
-  const second = host.deploy();
-  await page.reload();
-  await expect(notice(page)).toContainText("A new version", SAVING);
-  await page.close();
-
-  const later = await context.newPage();
-  await later.goto(`${host.site}#about/offline`);
-  expect(await buildOf(later)).toBe(second);
-  await expect(later.getByText("The whole site is saved")).toBeVisible();
-  await expect.poll(async () => String(await cacheNames(later))).not.toContain("workbox");
-  await host.setOffline(later, true);
-  await expectWholeSite(later, host.site);
-});
-
 test("a site below another keeps its own files, and embedding gets the newest build @long", async ({
   page,
   host,

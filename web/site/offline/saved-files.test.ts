@@ -48,7 +48,7 @@ class World {
   async visit(build: Build, paths: string[] = [], scope = SCOPE): Promise<SavedFiles> {
     this.deployed = build;
     const worker = this.worker(build, scope);
-    await worker.install(this.caches.size > 0);
+    await worker.install();
     worker.request(paths);
     await save(worker);
     return worker;
@@ -152,7 +152,7 @@ describe("one build", () => {
     const world = new World();
     world.deployed = TWO;
     expect(await get(world.worker(ONE), "index.html")).toBe("gone");
-    await expect(world.worker(ONE).install(false)).rejects.toThrow("gone");
+    await expect(world.worker(ONE).install()).rejects.toThrow("gone");
     world.interfere = (_, cache) =>
       new Response(cache === "reload" ? "ONE, and a script" : "stale");
     expect(await get(world.worker(ONE), "index.html")).toBe("ONE, and a script");
@@ -238,21 +238,9 @@ describe("an update", () => {
     expect(await worker.getEarlier("stills/raft.svg", "ONE")).toBe("gone");
   });
 
-  test("from the released worker keeps the whole site, and reuses its files", async () => {
-    const world = new World();
-    const picture = `${SCOPE}stills/raft.svg?__WB_REVISION__=same`;
-    world.caches.set(`workbox-precache-v2-${SCOPE}`, new Map([[picture, "released"]]));
-    const worker = await world.visit(ONE);
-    await worker.deleteEarlier();
-    expect((await worker.saved()).size).toBe(ONE.files.length);
-    expect(await get(worker, "stills/raft.svg")).toBe("released");
-    expect(world.caches.has(`workbox-precache-v2-${SCOPE}`)).toBe(false);
-  });
-
   test("deletes no cache of a later build, of another site or of recordings", async () => {
     const world = new World();
     world.caches.set("recordings", new Map());
-    world.caches.set(`workbox-precache-v2-${SCOPE}below/`, new Map());
     await world.visit(ONE, [], `${SCOPE}below/`);
     await world.visit(ONE, [], "https://example.org/");
     const foreign = [...world.caches.keys()];

@@ -68,10 +68,9 @@ export class SavedFiles {
     return kept ?? download(this.#fetch, this.#scope, path, this.#build.id);
   }
 
-  /** A file as an earlier build had it. Pages of release 0.2.0 and before have no build id. */
-  async getEarlier(path: string, build: string | undefined): Promise<Response | Miss> {
-    const name = build === undefined ? this.#releasedCache : this.#cacheOf(build);
-    return (await this.#match(this.#scope + path, name, true)) ?? "gone";
+  /** A file as an earlier build had it. */
+  async getEarlier(path: string, build: string): Promise<Response | Miss> {
+    return (await this.#match(this.#scope + path, this.#cacheOf(build), true)) ?? "gone";
   }
 
   // ---- Saving ----------------------------------------------------------------------------
@@ -102,9 +101,7 @@ export class SavedFiles {
   /** Prepares this build to take over. It throws if that would cost the reader files that the server
    * can still supply, and the browser then tries again at the next visit. A full quota is no reason
    * to stay on an old build, whose cache may be what fills it. */
-  async install(isUpdate: boolean): Promise<void> {
-    const hadEverything = isUpdate && (await this.#caches.has(this.#releasedCache));
-    if (hadEverything && (await this.#choice()) === undefined) await this.keepEverything(true);
+  async install(): Promise<void> {
     const problem = await this.saveMissing(async () => true);
     const saved = await this.saved();
     const hasShell = this.#build.files.every((file) => file.role !== "shell" || saved.has(file));
@@ -171,14 +168,8 @@ export class SavedFiles {
     return `happens-before ${this.#scope} keeps everything`;
   }
 
-  /** Where release 0.2.0 and those before it saved the whole site. */
-  get #releasedCache(): string {
-    return `workbox-precache-v2-${this.#scope}`;
-  }
-
-  /** The released cache has keys of this form, so its unchanged files are found too. */
   #keyOf({ path, revision }: BuildFile): string {
-    return this.#scope + path + (revision === undefined ? "" : `?__WB_REVISION__=${revision}`);
+    return this.#scope + path + (revision === undefined ? "" : `?revision=${revision}`);
   }
 
   #stemAt(key: string): string {
@@ -188,7 +179,7 @@ export class SavedFiles {
   /** Oldest first. */
   async #buildCaches(): Promise<string[]> {
     const names = await this.#caches.keys().catch(() => []);
-    return names.filter((it) => it.startsWith(this.#cacheOf("")) || it === this.#releasedCache);
+    return names.filter((it) => it.startsWith(this.#cacheOf("")));
   }
 
   async #otherCaches(): Promise<string[]> {

@@ -12,7 +12,7 @@ import type { Client, FetchEvent, WorkerScope } from "./worker-scope.js";
 declare const THIS_BUILD: Build;
 declare const self: WorkerScope;
 
-/** A tab that has not named its build by then is frozen, or older than the question. */
+/** A tab that has not named its build by then is frozen. */
 const ANSWER_MS = 3000;
 /** The entry points of other pages, which have no button that updates them. */
 const EMBEDDING = ["embed.js", "embed.html"];
@@ -27,7 +27,7 @@ const files = new Map(BUILD.files.map((file) => [file.path, file]));
 const store = new SavedFiles(scope, BUILD, caches, (address, options) => fetch(address, options));
 
 self.addEventListener("install", (event) => {
-  event.waitUntil(store.install(registration.active !== null).then(() => self.skipWaiting()));
+  event.waitUntil(store.install().then(() => self.skipWaiting()));
 });
 
 self.addEventListener("activate", (event) => event.waitUntil(clients.claim()));
@@ -71,6 +71,7 @@ async function find(event: FetchEvent, file: BuildFile): Promise<Response | Miss
   const client = await clients.get(event.clientId);
   if (!isSitePage(client)) return newest();
   const build = await buildOf(client);
+  if (build === undefined) return "gone";
   return build === BUILD.id ? own() : store.getEarlier(file.path, build);
 }
 
