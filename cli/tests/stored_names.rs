@@ -7,7 +7,7 @@ use happens_before::catalogue::CATALOGUE;
 use happens_before::declare::{Declaration, EventKind, Unit, WORLD_EVENTS};
 use happens_before::design::{self, Metric, PartKind, Setting, Verb};
 use happens_before::language::check_called;
-use happens_before_maelstrom::{DECLARATIONS, VOCABULARIES};
+use happens_before_maelstrom::{DECLARATIONS, DECLARATIONS};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
@@ -35,8 +35,8 @@ impl Names {
     fn add_protocol(&mut self, declaration: &Declaration) {
         let Declaration { name: protocol, parameters, checks, .. } = *declaration;
         self.add_events(protocol, declaration.events);
-        let vocabulary = VOCABULARIES.iter().filter(|it| it.declaration.name == protocol);
-        self.add(protocol, "name", vocabulary.flat_map(|it| it.names.all()).chain([protocol]));
+        let declared = DECLARATIONS.iter().filter(|it| it.name == protocol);
+        self.add(protocol, "name", declared.flat_map(|it| it.names.all()).chain([protocol]));
         self.add(protocol, "state", declaration.states.iter().map(|it| it.name));
         self.add(protocol, "message", declaration.messages.iter().map(|it| it.name));
         self.add(protocol, "operation", declaration.operations.iter().map(|it| it.name));

@@ -215,9 +215,8 @@ fn nothing_crosses_a_cut() {
         // When each link was cut or partitioned, according to the scenario's actions.
         let mut broken: Vec<(u64, NodeId, NodeId)> = Vec::new();
         for (time_us, action) in timed(&scenario) {
-            let find = |name| run.world().names().iter().position(|n| *n == name).unwrap();
-            let id = |name| NodeId(find(name) as u16);
-            if let Action::Cut { a, b, both } = action {
+            let id = |name: &_| run.world().kernel.find(name).unwrap();
+            if let Action::Cut { ref a, ref b, both } = action {
                 broken.push((time_us, id(a), id(b)));
                 if both {
                     broken.push((time_us, id(b), id(a)));

@@ -5,7 +5,7 @@ use crate::play::play_unjudged;
 use crate::play::{passes, play};
 use crate::test_seeds::random_seeds;
 use happens_before::declare::{Bug, Declaration, Unit};
-use happens_before::explore::{is_promised, random_scenario_of};
+use happens_before::explore::{promises, random_run};
 use happens_before::language::{Kind, Range, Statement, Value, parse, set_time};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
@@ -131,7 +131,7 @@ fn a_promise_needs_its_setting_on_every_node() {
         let run = play(&format!("protocol kafka\nend 1ms\n{line}"));
         let checks = run.declaration().checks;
         let check = checks.iter().position(|check| check.formal == "Acknowledged survives");
-        is_promised(run.scenario(), run.declaration(), check.expect("a check"))
+        promises(run.parsed(), run.declaration(), check.expect("a check"))
     };
     assert!(promised("set n2 heartbeat 50ms") && !promised("set n2 flush async"));
 }
@@ -142,7 +142,7 @@ fn any_parameter_may_differ_on_one_node() {
     // A design's settings belong to parts, and not to single nodes.
     let seeds = random_seeds(0..DECLARATIONS.len() as u64);
     for (seed, declaration) in seeds.zip(DECLARATIONS).filter(|(_, it)| !it.runs_designs()) {
-        let mut scenario = random_scenario_of(declaration.name, seed, &[]);
+        let mut scenario = random_run(declaration.name, seed, &[]);
         let is_header = |kind: &Kind| match kind {
             Kind::Set { name, .. } => !name.contains(' '),
             _ => !matches!(kind, Kind::At { .. } | Kind::End(_)),
@@ -157,8 +157,8 @@ fn any_parameter_may_differ_on_one_node() {
             };
             for (value, node) in values.into_iter().zip(["n1", "n2"].iter().cycle()) {
                 let node = if scenario.nodes() > 1 { node } else { "n1" };
-                let kind = Kind::Set { name: format!("{node} {}", parameter.name), value };
-                let line = Statement { kind, comment: None };
+                let kind = Kind::Set { node: happens_before::language::name(node), name: parameter.name.into(), value };
+                let line = Statement::new(kind);
                 println!("{}, seed {seed}: {line}", declaration.name);
                 let mut run = Run::new(&format!("{scenario}{line}")).expect("parses");
                 while run.events().len() < 1_000 && run.step() {}

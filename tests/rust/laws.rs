@@ -59,7 +59,7 @@ impl Case {
     fn action(&mut self, run: &Run) -> String {
         let names = run.names();
         let who = names[self.pick(0, names.len() as u64 - 1) as usize].clone();
-        let server = format!("n{}", self.pick(1, u64::from(run.scenario().nodes())));
+        let server = format!("n{}", self.pick(1, u64::from(run.parsed().nodes())));
         match self.pick(0, 11) {
             0 => format!("crash {who}"),
             1 => format!("kill {who}"),
@@ -167,7 +167,7 @@ fn without_a_line(case: &mut Case, text: &str) -> Option<String> {
 
 /// The scenario with one more line, before or after the cursor.
 fn with_a_line(case: &mut Case, run: &Run) -> String {
-    let link = format!("n{}->n1", run.scenario().nodes());
+    let link = format!("n{}->n1", run.parsed().nodes());
     let line = match case.pick(0, 5) {
         0 => format!("drop {link} append #{}", case.pick(1, 60)),
         1 => format!("delay {link} stored #{} by 30ms", case.pick(1, 60)),
@@ -175,9 +175,9 @@ fn with_a_line(case: &mut Case, run: &Run) -> String {
         3 => format!("expect committed 1 within {}ms of crash", case.pick(1, 900)),
         _ => {
             let action = case.action(run);
-            let parsed = parse_action(&action, run.scenario(), run.declaration()).expect("parses");
+            let parsed = parse_action(&action, run.parsed(), run.declaration()).expect("parses");
             let time_us = case.time();
-            return insert_action(run.text(), run.scenario(), time_us, &parsed).0;
+            return insert_action(run.text(), run.parsed(), time_us, &parsed).0;
         }
     };
     format!("{}{line}\n", run.text())
@@ -524,7 +524,7 @@ fn a_crash_keeps_all_synced_writes_and_a_prefix_of_the_rest() {
             for event in events.iter().filter(|event| event.what == TraceEventKind::Crash) {
                 let node = event.node.index();
                 let touched = events.iter().filter(|other| other.node == event.node).count();
-                let server = node < usize::from(run.scenario().nodes());
+                let server = node < usize::from(run.parsed().nodes());
                 if touched > 2 || !server || statuses[node] == Status::Down {
                     continue; // The node did more than crash in this µs.
                 }

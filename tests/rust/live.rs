@@ -4,7 +4,7 @@
 //! `cargo run --release -p happens-before-cli -- sweep --live --seeds 0..20000`
 
 use crate::sweep::play_all;
-use happens_before::explore::{demand_progress, random_scenario_of};
+use happens_before::explore::{liveness_test, random_run};
 use happens_before::protocols::DECLARATIONS;
 
 const RUNS: u64 = 180;
@@ -46,7 +46,7 @@ fn every_protocol_makes_the_progress_that_it_promises() {
 
 /// Requires progress in `runs` random runs of a protocol. Returns how many had a core healed.
 fn progress_of(protocol: &str, runs: u64) -> u64 {
-    let text = |seed| demand_progress(random_scenario_of(protocol, seed, &[])).to_string();
+    let text = |seed| liveness_test(random_run(protocol, seed, &[])).to_string();
     let mut cores = 0;
     for (seed, report) in play_all(crate::test_seeds::random_seeds(0..runs), text) {
         let next = seed + 1;

@@ -46,7 +46,7 @@ fn long(text: &str) -> Run {
 
 #[track_caller]
 fn assert_same<T: PartialEq + Debug>(long: &Run, whole: &Run, what: &str, of: impl Fn(&Run) -> T) {
-    let (title, time_us) = (long.scenario().title(), long.time_us());
+    let (title, time_us) = (long.parsed().title(), long.time_us());
     assert_eq!(of(long), of(whole), "{what} of “{title}” at {time_us} µs");
 }
 

@@ -4,7 +4,7 @@
 
 use crate::test_seeds::fixed_seeds;
 use happens_before::declare::CheckInfo;
-use happens_before::explore::{System, Trial, promised_under};
+use happens_before::explore::{System, Trial, promises_under};
 use happens_before::language::parse;
 use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::run::Run;
@@ -29,7 +29,7 @@ fn play(trial: &Trial, seed: u64) -> Given {
     let scenario = parse(&text, DECLARATIONS).expect("a text");
     let timing = if trial.system == System::Wild { "asynchronous" } else { "synchronous" };
     let promised = |check: usize| {
-        promised_under(&scenario, run.declaration(), check, timing, "crash-recovery")
+        promises_under(&scenario, run.declaration(), check, timing, "crash-recovery")
     };
     let violated = run.violations().iter().map(|violation| usize::from(violation.check));
     let violated = violated.map(|check| (check, promised(check))).collect();

@@ -1,7 +1,7 @@
 //! The scenario language's reference matches what the protocols and the parser really do.
 
 use happens_before::language::reference::STATEMENTS;
-use happens_before::protocols::VOCABULARIES;
+use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 
 /// Writing out a statement's documented default does not change the run.
@@ -22,9 +22,9 @@ fn documented_defaults_are_the_real_defaults() {
 
 #[test]
 fn every_name_of_a_protocol_has_one_meaning() {
-    let own = VOCABULARIES.iter().flat_map(|it| it.names.all().chain([it.declaration.name]));
+    let own = DECLARATIONS.iter().flat_map(|it| it.names.all().chain([it.name]));
     let mut related: Vec<&str> =
-        VOCABULARIES.iter().flat_map(|it| it.names.related).copied().collect();
+        DECLARATIONS.iter().flat_map(|it| it.names.related).copied().collect();
     related.sort_unstable();
     related.dedup();
     let mut names: Vec<&str> = own.chain(related).collect();

@@ -50,7 +50,7 @@ impl Explorer {
         let protocol = KNOWN.iter().find(|it| it.declaration.name == self.scenario.protocol());
         let Some(protocol) = protocol else { return f64::NAN };
         for seed in from..from.saturating_add(u64::from(count)) {
-            let claims = claims_with_seed(&self.scenario, &protocol, seed);
+            let claims = claims_with_seed(&self.scenario, protocol, seed);
             match claims.conclusion() {
                 Conclusion::Violated => return seed as f64,
                 conclusion => self.unknown_seeds += u32::from(conclusion != Conclusion::Holds),

@@ -309,7 +309,7 @@ impl Engine {
     /// Why it cannot run with that protocol.
     pub fn switched(text: &str, protocol: &str) -> Result<JsValue, JsValue> {
         let find = |name: &str| {
-            DECLARATIONS.iter().copied().find(|it| it.declaration.name == name).ok_or(Vec::new())
+            DECLARATIONS.iter().copied().find(|it| it.name == name).ok_or(Vec::new())
         };
         let switched = parse(text, DECLARATIONS)
             .and_then(|scenario| switch(text, find(scenario.protocol())?, find(protocol)?));

@@ -16,7 +16,7 @@ pub fn meant_by(argument: &Path) -> Option<&'static Declaration> {
 
 /// The built-in protocol with this name, alias or mode.
 pub fn named(name: &str) -> Option<&'static Declaration> {
-    resolve_protocol(&name.to_lowercase(), DECLARATIONS).map(|(it, _)| it.declaration)
+    resolve_protocol(&name.to_lowercase(), DECLARATIONS).map(|(it, _)| it)
 }
 
 /// A protocol's built-in scenarios, in the order in which they are offered.

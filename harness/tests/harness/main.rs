@@ -9,6 +9,7 @@ mod doubts;
 mod failures;
 mod gossip;
 mod library;
+mod names;
 mod one_server;
 mod progress;
 mod properties;

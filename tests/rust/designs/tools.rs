@@ -3,7 +3,7 @@
 use super::{play, shop_with, started};
 use crate::test_seeds::random_seeds;
 use happens_before::explore::{
-    CrossChecks, Shrink, demand_progress, freeze, judge_expectations, judge_run, random_scenario_of,
+    CrossChecks, Shrink, liveness_test, freeze, judge_expectations, judge_run, random_run,
 };
 use happens_before::export::{describe, mermaid, shiviz};
 use happens_before::run::{Measurements, words_of};
@@ -91,7 +91,7 @@ fn a_sweep_judges_thresholds() {
 #[test]
 fn a_liveness_test_keeps_the_promises() {
     let run = started(&shop_with("at 1s crash eu shoppers; expect no acknowledged write is lost"));
-    let verdicts = started(&demand_progress(run.scenario().clone()).to_string()).finish();
+    let verdicts = started(&liveness_test(run.parsed().clone()).to_string()).finish();
     for wanted in ["No acknowledged write is lost", "expect progress within 15s of core"] {
         let verdict = verdicts.iter().find(|verdict| verdict.plain == wanted).expect(wanted);
         assert_eq!(verdict.status(), happens_before::run::VerdictStatus::Holds, "{verdict:?}");
@@ -102,9 +102,9 @@ fn a_liveness_test_keeps_the_promises() {
 fn random_designs_are_valid_and_have_faults() {
     let mut faults = 0;
     for seed in random_seeds(0..30) {
-        let scenario = random_scenario_of("system", seed, &[]);
+        let scenario = random_run("system", seed, &[]);
         assert!(scenario.is_design(), "seed {seed}");
-        for text in [scenario.to_string(), demand_progress(scenario).to_string()] {
+        for text in [scenario.to_string(), liveness_test(scenario).to_string()] {
             assert_has_only_own_names(&text);
             faults +=
                 started(&text).flags().iter().filter(|it| it.label.starts_with("crash")).count();

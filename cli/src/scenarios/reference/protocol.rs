@@ -83,7 +83,7 @@ fn head(declaration: &Declaration) -> String {
         format!("\n\nBased on {}.", plain(source).trim_end_matches('.'))
     };
     let most = if least == most { String::new() } else { format!(" to {most}") };
-    let names = resolve_protocol(name, DECLARATIONS).map_or(Names::NONE, |(it, _)| it.names);
+    let names = declaration.names;
     let other = |name: &str| match names.mode(name) {
         Some(Mode { parameter, value, .. }) => format!("`{name}` (with `set {parameter} {value}`)"),
         None => code(name),
@@ -125,7 +125,7 @@ fn value(unit: Unit, (low, high): (u64, u64)) -> String {
 
 fn parameters(declaration: &Declaration) -> String {
     let row = |parameter: &Parameter| {
-        let Parameter { name, unit, default, range: (least, most), about } = *parameter;
+        let Parameter { name, unit, default, range: (least, most), about, .. } = *parameter;
         let possible = match unit {
             Unit::Choice(words) => {
                 words.iter().map(|word| code(word)).collect::<Vec<_>>().join(", ")

@@ -90,8 +90,9 @@ fn names_resolve(folder: &Folder) {
         let (default, range) = (parameter.default, parameter.range);
         assert!(range.0 <= default.0 && default.1 <= range.1, "the default of {}", parameter.name);
     }
-    for Parameter { name, is_live, .. } in declaration.parameters {
-        assert_eq!(*is_live, declaration.is_live(name), "{name}: use `live_commands!`");
+    for parameter in declaration.parameters {
+        let name = parameter.name;
+        assert_eq!(parameter.is_live, declaration.is_live(name), "{name}: use `live_commands!`");
     }
     given(declaration.counted);
     for promise in declaration.promises {

@@ -13,7 +13,7 @@ use crate::world::{Protocol, Registered, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::ops::Range;
-use happens_before::explore::{is_promised, random_text_of};
+use happens_before::explore::{promises, random_text_of};
 use happens_before::run::{Run, world_among};
 use happens_before_sim::diagram::Diagram;
 
@@ -55,7 +55,7 @@ pub(crate) fn random_runs_find(protocol: &str, bugs: &[Bug], seeds: Range<u64>) 
             let text = random_text_of(protocol, seed, &[bug.name.to_string()]);
             let run = play_unjudged(&text);
             let mut checks = run.violations().iter().map(|violation| usize::from(violation.check));
-            checks.any(|check| is_promised(run.scenario(), run.declaration(), check))
+            checks.any(|check| promises(run.parsed(), run.declaration(), check))
         };
         assert!(seeds.clone().any(|seed| shows(&seed)), "{} in {seeds:?}", bug.name);
     }

@@ -263,6 +263,7 @@ fn declaration() -> Declaration {
     ];
     Declaration {
         name: "test",
+        names: declare::Names::NONE,
         title: "Test",
         version: 1,
         source: "",

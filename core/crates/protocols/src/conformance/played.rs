@@ -5,7 +5,7 @@ use crate::testing::{play, violated};
 use happens_before::check::Judgement;
 use happens_before::declare::CheckInfo;
 use happens_before::protocols::{FOLDERS, Folder};
-use happens_before::run::{Verdict, why_unjudged};
+use happens_before::run::{Verdict, why_switched_off};
 use std::path::Path;
 use std::string::{String, ToString};
 use std::sync::OnceLock;
@@ -32,13 +32,13 @@ impl Played {
         let violated = violated(&run);
         let is_judged = |(index, check): &(u8, &CheckInfo)| {
             !violated.contains(&check.formal)
-                && why_unjudged(run.scenario(), run.declaration(), (*index).into()).is_none()
+                && why_switched_off(run.parsed(), run.declaration(), (*index).into()).is_none()
         };
         let judge = |(index, check)| (check, run.world().judgement(index, run.time_us()));
         Played {
             text: text.to_string(),
             protocol: run.declaration().name,
-            bugs: run.scenario().bugs().to_vec(),
+            bugs: run.parsed().bugs().to_vec(),
             digest: run.digest(),
             failures: run.verdicts().into_iter().filter(|verdict| verdict.fails).collect(),
             judgements: checks(folder).filter(is_judged).map(judge).collect(),

@@ -141,7 +141,7 @@ fn busy_clients_leave_no_verdict_unknown() {
         .map(|name| format!("client {name} every 50ms put x or get x or put y or get y\n"));
     let run = play(&format!("protocol replicas\nlatency 2ms..20ms\n{}end 5s\n", clients.concat()));
     let verdict = run.verdicts().into_iter().find(|it| it.formal == "Sequential consistency");
-    assert_eq!(verdict.expect("listed").outcome, happens_before::run::Outcome::Holds);
+    assert_eq!(verdict.expect("listed").status(), happens_before::run::VerdictStatus::Holds);
 }
 
 #[test]

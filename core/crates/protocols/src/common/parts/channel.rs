@@ -59,11 +59,6 @@ impl<M: Clone> Channels<M> {
         now
     }
 
-    /// How many messages arrived early and are held back.
-    pub fn waiting(&self) -> usize {
-        self.ends.iter().flat_map(|end| &end.early).filter(|(_, kept)| kept.is_some()).count()
-    }
-
     /// The approximate heap size in bytes.
     pub fn weight(&self) -> usize {
         size_of_val(&*self.ends)

@@ -6,7 +6,7 @@ use crate::testing::{play, violated};
 use crate::world::jobs::Checks;
 use alloc::vec::Vec;
 use happens_before::catalogue::{CATALOGUE, FILES};
-use happens_before::explore::{System, Trial, is_promised};
+use happens_before::explore::{System, Trial, promises};
 use happens_before::protocols::FOLDERS;
 
 /// Plays random runs, which must violate no promised check. Returns the number of answers.
@@ -15,7 +15,7 @@ pub(crate) fn tries(protocol: &str, lines: &str, system: System, seeds: u64) -> 
     for seed in random_seeds(0..seeds) {
         let text = Trial { protocol, lines, bugs: &[], system, nodes: (3, 5) }.text(seed);
         let run = play(&text);
-        let promised = |check| is_promised(run.scenario(), run.declaration(), usize::from(check));
+        let promised = |check| promises(run.parsed(), run.declaration(), usize::from(check));
         let broken = run.violations().iter().find(|violation| promised(violation.check));
         assert_eq!(broken, None, "in\n{text}");
         answers += run.world().members.history_status().answers as usize;

@@ -4,7 +4,7 @@ use crate::test_seeds::random_seeds;
 use crate::testing::play;
 use alloc::vec::Vec;
 use core::ops::Range;
-use happens_before::explore::{System, Trial, promised_under};
+use happens_before::explore::{System, Trial, promises_under};
 
 /// The number of runs in most trials. `HAPPENS_BEFORE_TRIALS` asks for more at compile time.
 pub(crate) const RUNS: u64 = 150;
@@ -47,8 +47,8 @@ pub(crate) fn try_promises(trial: &Trial, seeds: Range<u64>) -> Tried {
             let check = usize::from(violation.check);
             let name = declaration.checks[check].formal;
             let is_promised =
-                promised_under(run.scenario(), declaration, check, timing, "crash-recovery");
-            assert!(!is_promised, "seed {seed}: {name} {violation:?}\n{scenario}");
+                promises_under(run.parsed(), declaration, check, timing, "crash-recovery");
+            assert!(!promises, "seed {seed}: {name} {violation:?}\n{scenario}");
             match tried.broken.iter_mut().find(|(known, ..)| *known == name) {
                 Some((.., runs)) => *runs += 1,
                 None => tried.broken.push((name, seed, 1)),

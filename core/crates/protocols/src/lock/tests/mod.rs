@@ -23,7 +23,7 @@ fn catalogue(name: &str) -> &'static str {
 fn event_lines(run: &Run, names: &[&str]) -> Vec<String> {
     let world = run.world();
     let name = |node: crate::process::NodeId| {
-        world.names().get(node.index()).map_or(String::new(), |name| format!("{name}"))
+        world.kernel.nodes.get(node.index()).map_or_default(|it| it.name.to_string())
     };
     let line = |event: &crate::world::TraceEvent| match event.what {
         TraceEventKind::Mark => {

@@ -97,9 +97,9 @@ fn a_message_that_is_enqueued_twice_is_caught() {
     let (world, broker) = (world::<MessageQueue>("protocol queue\n"), NodeId(3));
     let record = Record::Enqueue(Envelope { number: 1, key: "a".into() }, 1);
     let records = [record.clone(), record].into_iter().collect();
-    let (mut ledger, mut found) = (<Invariants as Checker<Node>>::new(3), Vec::new());
+    let (mut ledger, mut found) = (<Invariants as Checker<Node>>::new(3), Findings::default());
     ledger.booted(broker, process::<MessageQueue>(&world, broker), &records);
-    ledger.released(broker, &records, &world.kernel, &mut found);
+    ledger.after_effects(broker, &records, &world.kernel, &mut found);
     assert_eq!(found[0].statement, "Queue q1 got an extra copy of message m1.");
 }
 

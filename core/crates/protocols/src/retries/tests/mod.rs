@@ -99,10 +99,10 @@ fn recovery_holds_only_after_an_overload_has_ended() {
 
 #[test]
 fn runs_that_demand_progress_end_their_own_faults_first() {
-    use happens_before::explore::{CrossChecks, demand_progress, judge_run, random_scenario_of};
+    use happens_before::explore::{CrossChecks, liveness_test, judge_run, random_run};
     // Seed 22 sets an error rate of 100%.
     for seed in random_seeds(22..28) {
-        let text = demand_progress(random_scenario_of("retries", seed, &[])).to_string();
+        let text = liveness_test(random_run("retries", seed, &[])).to_string();
         let report = judge_run(&text, CrossChecks::default()).expect("it parses");
         assert!(report.holds(), "seed {seed}: {:?}", report.broken);
     }

@@ -7,7 +7,7 @@ use crate::testing::field;
 use crate::transactions::declare::Control;
 use crate::world::jobs::Checks;
 use alloc::format;
-use happens_before::explore::is_promised;
+use happens_before::explore::promises;
 
 #[test]
 fn a_deleted_row_is_gone_until_it_is_inserted_again() {
@@ -91,7 +91,7 @@ fn random_deletes_keep_every_promise_under_faults() {
         ));
         assert!(run.world().members.committed() > 0, "seed {seed}");
         for violation in run.violations() {
-            let is_broken = is_promised(run.scenario(), run.declaration(), violation.check.into());
+            let is_broken = promises(run.parsed(), run.declaration(), violation.check.into());
             assert!(!is_broken, "seed {seed}, {control}: {}", violation.statement);
         }
     }

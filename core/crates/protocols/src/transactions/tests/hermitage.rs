@@ -10,7 +10,7 @@ use crate::kit::*;
 use crate::testing::play;
 use crate::world::jobs::Operations;
 use alloc::format;
-use happens_before::explore::is_promised;
+use happens_before::explore::promises;
 use happens_before::run::Run;
 
 const STEP_MS: u64 = 50;
@@ -115,7 +115,7 @@ fn row(settings: &str, published: &str) {
             assert!(is_named || !differences.is_empty(), "{name}: {:?}", statements(&run));
             for violation in run.violations().iter().filter(|_| !settings.contains("bug")) {
                 let is_broken =
-                    is_promised(run.scenario(), run.declaration(), violation.check.into());
+                    promises(run.parsed(), run.declaration(), violation.check.into());
                 assert!(!is_broken, "{}: {:?}", violation.statement, answers(&run));
             }
             if differences.is_empty() { '-' } else { '+' }

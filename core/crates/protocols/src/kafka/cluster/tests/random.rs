@@ -6,7 +6,7 @@ use crate::test_seeds::random_seeds;
 use crate::testing::{field, random_runs_find};
 use alloc::format;
 use alloc::string::ToString;
-use happens_before::explore::{System, Trial, demand_progress};
+use happens_before::explore::{System, Trial, liveness_test};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 
@@ -39,7 +39,7 @@ fn once_the_faults_end_the_group_commits_every_record() {
             nodes: (3, 4),
         };
         let text =
-            demand_progress(parse(&trial.text(seed), DECLARATIONS).expect("valid")).to_string();
+            liveness_test(parse(&trial.text(seed), DECLARATIONS).expect("valid")).to_string();
         let mut draft = crate::language::Draft::new(&text);
         let core = text.lines().find_map(|line| line.strip_suffix(" heal core")).expect("a core");
         draft.put(format!("{core} tell k* join"));
