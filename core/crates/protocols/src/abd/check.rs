@@ -179,11 +179,7 @@ impl Invariants {
     }
 
     /// A returned value, or a newer one, must still be on some replica, even if none restarts.
-    pub(super) fn final_judgement(
-        &self,
-        view: &WorldView<Abd>,
-        check: u8,
-    ) -> Result<Judgement, Finding> {
+    pub(super) fn conclude(&self, view: &WorldView<Abd>, check: u8) -> Result<Judgement, Finding> {
         let mut judgement = self.judgement(check);
         if check != Invariant::Durability.index() {
             return Ok(judgement);

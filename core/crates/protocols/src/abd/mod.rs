@@ -79,7 +79,7 @@ impl Protocol for Abd {
         request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
         judgement = |view, check| view.checker().judgement(check),
         explain = explain::explain,
-        conclude = |view, check| view.checker().final_judgement(view, check),
+        conclude = |view, check| view.checker().conclude(view, check),
         examine_loss = check::examine_loss,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),

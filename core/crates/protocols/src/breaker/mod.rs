@@ -138,7 +138,7 @@ impl Protocol for CircuitBreaker {
         config = Config::new,
         request = |_, _| None,
         judgement = check::judgement,
-        conclude = check::final_judgement,
+        conclude = check::conclude,
         narration = include_str!("narration.txt"),
         situation = crate::common::explain::situation::service,
         diagram = picture::diagram,

@@ -258,7 +258,7 @@ impl Invariants {
     }
 
     /// A crash may have erased an acknowledged message since its sender's last step.
-    pub(super) fn final_judgement(
+    pub(super) fn conclude(
         &self,
         view: &WorldView<Broadcast>,
         check: u8,

@@ -85,7 +85,7 @@ impl Protocol for Broadcast {
         config = Config::new,
         request = |call, fresh| Some(UnitRequest::parse(call, fresh, true)),
         judgement = |view, check| view.checker().judgement(view, check),
-        conclude = |view, check| view.checker().final_judgement(view, check),
+        conclude = |view, check| view.checker().conclude(view, check),
         examine_loss = check::examine_loss,
         explain = explain::explain,
         why_not = why_not::why_not,

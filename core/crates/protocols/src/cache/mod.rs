@@ -65,7 +65,7 @@ impl Protocol for Caching {
     hooks! {
         request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
         judgement = check::judgement,
-        conclude = check::final_judgement,
+        conclude = check::conclude,
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability]),
         explain = check::explain,
         narration = include_str!("narration.txt"),

@@ -80,7 +80,7 @@ impl Invariants {
         self.examined.judgement(check, singular, plural)
     }
 
-    pub(super) fn final_judgement(
+    pub(super) fn conclude(
         &self,
         view: &WorldView<CausalStore>,
         check: u8,

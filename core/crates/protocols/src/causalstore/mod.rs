@@ -61,7 +61,7 @@ impl Protocol for CausalStore {
     hooks! {
         config = Config::new,
         judgement = |view, check| view.checker().judgement(check),
-        conclude = |view, check| view.checker().final_judgement(view, check),
+        conclude = |view, check| view.checker().conclude(view, check),
         examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),

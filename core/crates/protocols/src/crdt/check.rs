@@ -147,11 +147,7 @@ impl Invariants {
     }
 
     /// A replica that is still down has had no step in which to show what it has lost.
-    pub(super) fn final_judgement(
-        &self,
-        view: &WorldView<Crdt>,
-        check: u8,
-    ) -> Result<Judgement, Finding> {
+    pub(super) fn conclude(&self, view: &WorldView<Crdt>, check: u8) -> Result<Judgement, Finding> {
         let has_lost = |node: &NodeId| {
             let replica = &self.replicas[node.index()];
             replica.kept.is_some_and(|kept| kept < replica.acknowledged)

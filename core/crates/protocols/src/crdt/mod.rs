@@ -72,7 +72,7 @@ impl Protocol for Crdt {
         config = Config::new,
         request = Call::parse,
         judgement = |view, check| view.checker().judgement(view, check),
-        conclude = |view, check| view.checker().final_judgement(view, check),
+        conclude = |view, check| view.checker().conclude(view, check),
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability]),
         explain = |violation, _, _| explain::explain(violation),
         narration = include_str!("narration.txt"),

@@ -127,7 +127,7 @@ impl Protocol for Dynamo {
     hooks! {
         config = Config::new,
         judgement = |view, check| view.checker().judgement(view, check),
-        conclude = |view, check| view.checker().final_judgement(view, check),
+        conclude = |view, check| view.checker().conclude(view, check),
         examine_loss = check::examine_loss,
         explain = explain::explain,
         why_not = why_not::why_not,
@@ -138,11 +138,7 @@ impl Protocol for Dynamo {
         label = picture::label,
     }
 
-    fn overrules(
-        config: &Config,
-        servers: u16,
-        parameter: &str,
-    ) -> Option<(u64, &'static str)> {
+    fn overrules(config: &Config, servers: u16, parameter: &str) -> Option<(u64, &'static str)> {
         const AT_MOST_N: &str = "a quorum cannot be larger than N";
         let (n, r, w) = (config.replicas, config.read_quorum, config.write_quorum);
         let (used, why) = match parameter {

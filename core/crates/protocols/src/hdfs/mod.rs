@@ -100,7 +100,7 @@ impl Protocol for FileSystem {
         config = Config::new,
         request = |call, _| Request::parse(call),
         judgement = check::judgement,
-        conclude = check::final_judgement,
+        conclude = check::conclude,
         examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
         situation = situation::of,

@@ -31,7 +31,7 @@ impl Invariants {
     }
 
     /// An overtaken request is reported when it is granted, or else at the end.
-    pub(super) fn final_judgement(&self, check: u8) -> Result<Judgement, Finding> {
+    pub(super) fn conclude(&self, check: u8) -> Result<Judgement, Finding> {
         let overtaken = self.overtaken().filter(|_| check == Invariant::Order.index());
         let Some((waiting, granted)) = overtaken else { return Ok(self.judgement(check)) };
         let statement = format!(

@@ -77,7 +77,7 @@ impl Protocol for Mutex {
         config = Config::new,
         request = |call, fresh| Some(UnitRequest::parse(call, fresh, false)),
         judgement = |view, check| view.checker().judgement(check),
-        conclude = |view, check| view.checker().final_judgement(check),
+        conclude = |view, check| view.checker().conclude(check),
         examine_loss = nothing_at_stake,
         explain = explain::explain,
         why_not = why_not::why_not,

@@ -42,7 +42,7 @@ impl Invariants {
     }
 
     /// The last node that had a payment may have gone down after the others' last change of chain.
-    pub(super) fn final_judgement(&self, check: u8) -> Result<Judgement, Finding> {
+    pub(super) fn conclude(&self, check: u8) -> Result<Judgement, Finding> {
         let is_finality = check == Invariant::Final.index();
         match is_finality.then(|| self.finality.abandoned(&self.blocks)).flatten() {
             Some(violation) => Err(violation),

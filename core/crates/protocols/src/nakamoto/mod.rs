@@ -72,7 +72,7 @@ impl Protocol for Nakamoto {
     hooks! {
         config = Config::new,
         judgement = |view, check| view.checker().judgement(check),
-        conclude = |view, check| view.checker().final_judgement(check),
+        conclude = |view, check| view.checker().conclude(check),
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Final]),
         narration = include_str!("narration.txt"),
         situation = situation::of,

@@ -91,7 +91,7 @@ impl Protocol for Outbox {
         config = Config::new,
         request = Request::parse,
         judgement = |view, check| view.checker().judgement(check),
-        conclude = |view, check| view.checker().final_judgement(check, view.kernel()),
+        conclude = |view, check| view.checker().conclude(check, view.kernel()),
         examine_loss = check::examine_loss,
         explain = explain::explain,
         narration = include_str!("narration.txt"),

@@ -109,7 +109,7 @@ impl Invariants {
     }
 
     /// A crash may have destroyed the last copy of a message since the last step.
-    pub(super) fn final_judgement(&self, check: u8, kernel: &Kernel) -> Result<Judgement, Finding> {
+    pub(super) fn conclude(&self, check: u8, kernel: &Kernel) -> Result<Judgement, Finding> {
         let (mut ledger, mut found) = (self.clone(), Findings::default());
         ledger.judge_missing(kernel, &mut found);
         ensure_none(found, check)?;

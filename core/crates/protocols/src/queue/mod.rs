@@ -85,7 +85,7 @@ impl Protocol for MessageQueue {
         config = Config::new,
         request = |call, _| Request::parse(call),
         judgement = |view, check| view.checker().judgement(check),
-        conclude = |view, check| view.checker().final_judgement(check, view.kernel()),
+        conclude = |view, check| view.checker().conclude(check, view.kernel()),
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::NotLost]),
         explain = explain::explain,
         narration = include_str!("narration.txt"),

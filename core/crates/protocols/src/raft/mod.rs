@@ -106,7 +106,7 @@ impl<M: Replicated> Actor<Node<M>> for Server<M> {
     }
 
     fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<Node<M>>) {
-        self.on_order(command, arguments, cx);
+        Server::on_command(self, command, arguments, cx);
     }
 
     #[inline]

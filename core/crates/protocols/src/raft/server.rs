@@ -292,8 +292,8 @@ impl<M: Replicated> Server<M> {
     }
 
     /// Handles an operator's command.
-    pub fn on_order(&mut self, order: u8, arguments: &[u64], cx: &mut Context<M>) {
-        let Some(command) = Admin::at(order) else { return };
+    pub fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<M>) {
+        let Some(command) = Admin::at(command) else { return };
         match (command, arguments) {
             (Admin::Transfer, &[target]) => self.transfer_leadership(NodeId(target as u16), cx),
             (Admin::Transfer, _) => {}
@@ -305,7 +305,7 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// The reason why [`on_order`](Self::on_order) would ignore this command, if it would.
+    /// The reason why [`on_command`](Self::on_command) would ignore this command, if it would.
     pub(super) fn why_command_is_ignored(
         &self,
         order: Admin,

@@ -339,7 +339,7 @@ impl Invariants {
         self.examined.judgement(check, singular, plural)
     }
 
-    pub(super) fn final_judgement(
+    pub(super) fn conclude(
         &self,
         view: &WorldView<Replicas>,
         check: u8,

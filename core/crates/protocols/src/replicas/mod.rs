@@ -63,7 +63,7 @@ impl Protocol for Replicas {
         request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
         judgement = |view, check| view.checker().judgement(check),
         explain = explain::explain,
-        conclude = |view, check| view.checker().final_judgement(view, check),
+        conclude = |view, check| view.checker().conclude(view, check),
         examine_loss = check::examine_loss,
         why_not = explain::why_not,
         narration = include_str!("narration.txt"),

@@ -113,7 +113,7 @@ impl Protocol for Retries {
         config = Config::new,
         request = |_, _| None,
         judgement = check::judgement,
-        conclude = check::final_judgement,
+        conclude = check::conclude,
         narration = include_str!("narration.txt"),
         situation = situation::of,
         diagram = picture::diagram,

@@ -114,7 +114,7 @@ pub(super) fn judgement(view: &WorldView<Shop>, check: u8) -> Judgement {
 }
 
 /// An omission is reported when the request that caused it ends, or else here.
-pub(super) fn final_judgement(view: &WorldView<Shop>, check: u8) -> Result<Judgement, Finding> {
+pub(super) fn conclude(view: &WorldView<Shop>, check: u8) -> Result<Judgement, Finding> {
     match view.checker().skipped.first_key_value() {
         Some((&client, skipped)) if check == Invariant::Omission.index() => {
             let statement = format!(

@@ -98,7 +98,7 @@ impl Protocol for Streams {
         config = Config::new,
         request = |call, _| Request::parse(call),
         judgement = |view, check| view.checker().judgement(check),
-        conclude = check::final_judgement,
+        conclude = check::conclude,
         examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
         situation = situation::of,

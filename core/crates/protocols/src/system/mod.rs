@@ -41,7 +41,7 @@ impl Protocol for OwnSystem {
         config = Config::new,
         request = |_, _| None,
         judgement = watch::judgement,
-        conclude = watch::final_judgement,
+        conclude = watch::conclude,
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability, declare::Invariant::Processing, declare::Invariant::Agreement]),
         narration = include_str!("narration.txt"),
         diagram = |view, _| picture::diagram(view),

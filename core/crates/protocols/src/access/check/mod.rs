@@ -240,10 +240,7 @@ fn missing(service: NodeId, number: u64) -> Finding {
     Invariant::Logged.finding(AUTHORITY, statement).value(number)
 }
 
-pub(super) fn final_judgement(
-    view: &WorldView<AccessControl>,
-    check: u8,
-) -> Result<Judgement, Finding> {
+pub(super) fn conclude(view: &WorldView<AccessControl>, check: u8) -> Result<Judgement, Finding> {
     let loss = (check == Invariant::Logged.index()).then(|| lost_decision(view)).flatten();
     loss.map_or_else(|| Ok(view.checker().judgement(check)), Err)
 }

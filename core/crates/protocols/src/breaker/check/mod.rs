@@ -141,10 +141,7 @@ pub(super) fn judgement(view: &WorldView<CircuitBreaker>, check: u8) -> Judgemen
     }
 }
 
-pub(super) fn final_judgement(
-    view: &WorldView<CircuitBreaker>,
-    check: u8,
-) -> Result<Judgement, Finding> {
+pub(super) fn conclude(view: &WorldView<CircuitBreaker>, check: u8) -> Result<Judgement, Finding> {
     let overdue = view.checker().overdue_call(view.kernel(), view.now_us());
     overdue.filter(|it| it.check == check).map_or_else(|| Ok(judgement(view, check)), Err)
 }

@@ -317,7 +317,7 @@ pub(super) fn judgement(view: &WorldView<Caching>, check: u8) -> Judgement {
 }
 
 /// A write is lost even if nobody has read its key since.
-pub(super) fn final_judgement(view: &WorldView<Caching>, check: u8) -> Result<Judgement, Finding> {
+pub(super) fn conclude(view: &WorldView<Caching>, check: u8) -> Result<Judgement, Finding> {
     if check == Invariant::Durability.index()
         && let Some((key, value)) =
             missing_writes(view).find(|(key, it)| !may_arrive(view, key, it))

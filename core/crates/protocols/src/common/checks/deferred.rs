@@ -37,7 +37,7 @@ pub(crate) fn ensure_none(
     violations.into_iter().find(|violation| violation.check == check).map_or(Ok(()), Err)
 }
 
-/// A `Protocol::judgement` for a protocol whose `final_judgement` does the work. A violation that
+/// A `Protocol::judgement` for a protocol whose `conclude` does the work. A violation that
 /// still waits for a step is too early to report.
 pub(crate) fn judge_so_far<P: Protocol>(view: &WorldView<P>, check: u8) -> Judgement {
     P::conclude(view, check)

@@ -33,7 +33,7 @@ impl Invariants {
 
     /// Checks for lost writes once more, because no server may have taken a step since the last
     /// crash.
-    pub(in crate::dynamo) fn final_judgement(
+    pub(in crate::dynamo) fn conclude(
         &self,
         view: &WorldView<Dynamo>,
         check: u8,
@@ -51,7 +51,8 @@ impl Invariants {
         if config.n(view.kernel().servers) == 1 {
             return Judgement::not_judged("each key has only one replica");
         }
-        if view.servers().all(|server| !view.config_of(server).compares()) && self.rounds.is_unused()
+        if view.servers().all(|server| !view.config_of(server).compares())
+            && self.rounds.is_unused()
         {
             return Judgement::not_judged("anti-entropy is off; use “set anti-entropy on”");
         }

@@ -297,10 +297,7 @@ pub(super) fn judgement(view: &WorldView<FileSystem>, check: u8) -> Judgement {
     checker.examined.judgement(check, singular, plural)
 }
 
-pub(super) fn final_judgement(
-    view: &WorldView<FileSystem>,
-    check: u8,
-) -> Result<Judgement, Finding> {
+pub(super) fn conclude(view: &WorldView<FileSystem>, check: u8) -> Result<Judgement, Finding> {
     let unreported = view.checker().unreported.iter().find(|it| it.check == check).cloned();
     let at_rest = || replication::at_rest(view).filter(|it| it.check == check);
     unreported.or_else(at_rest).map_or_else(|| Ok(judgement(view, check)), Err)

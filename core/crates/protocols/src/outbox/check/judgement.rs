@@ -53,7 +53,7 @@ impl Invariants {
     }
 
     /// A step examines only a few open changes, and the last crash may be followed by no step at all.
-    pub(in super::super) fn final_judgement(
+    pub(in super::super) fn conclude(
         &self,
         check: u8,
         kernel: &Kernel,

@@ -178,7 +178,7 @@ pub(super) fn judgement(view: &WorldView<Retries>, check: u8) -> Judgement {
     doubt.map_or_else(|| audit.examined.judgement(check, singular, plural), Judgement::TooEarly)
 }
 
-pub(super) fn final_judgement(view: &WorldView<Retries>, check: u8) -> Result<Judgement, Finding> {
+pub(super) fn conclude(view: &WorldView<Retries>, check: u8) -> Result<Judgement, Finding> {
     let unreported = view.checker().amplification.violation(view.kernel());
     unreported.filter(|it| it.check == check).map_or_else(|| Ok(judgement(view, check)), Err)
 }

@@ -201,7 +201,7 @@ impl Checker<Node> for Invariants {
 }
 
 /// At the end, a reading that has been acknowledged and not consumed must still be at its gateway.
-pub(super) fn final_judgement(view: &WorldView<Streams>, check: u8) -> Result<Judgement, Finding> {
+pub(super) fn conclude(view: &WorldView<Streams>, check: u8) -> Result<Judgement, Finding> {
     let checker = view.checker();
     for id in view.servers().filter(|_| check == Invariant::Once.index()) {
         let held = with_state(view, id, |node| {

@@ -379,7 +379,7 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
     }
 }
 
-pub fn final_judgement(view: &View, check: u8) -> Result<Judgement, Finding> {
+pub fn conclude(view: &View, check: u8) -> Result<Judgement, Finding> {
     let watch = view.checker();
     let is_promised = Invariant::at(check).is_some_and(|it| view.config().promises(it));
     let abandoned = if is_promised { watch.abandoned(view) } else { Vec::new() };
