@@ -1,7 +1,7 @@
 //! Explains a violation from the trace, above all why a quorum read was not linearizable.
 
 use super::declare::{Event, Invariant};
-use super::message::{Kind};
+use super::message::Kind;
 use crate::common::explain::evidence::{PriorEvents, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;

@@ -1,7 +1,7 @@
 //! Why an operation has no answer: which replicas its coordinator still waits for, and who stands in.
 
-use super::server::{Kind as PendingKind, Pending, Server};
 use super::message::{Kind, Message};
+use super::server::{Kind as PendingKind, Pending, Server};
 use super::{Dynamo, Node, Quorum};
 use crate::common::explain::waiting::Asked;
 use crate::kit::*;

@@ -42,7 +42,8 @@ impl Actor<Node> for Server {
         disk: Disk<Record>,
         cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
-        let mut server = Server { config: config.clone(), items: Vec::new(), round: 0, count: 0, changes: 0 };
+        let mut server =
+            Server { config: config.clone(), items: Vec::new(), round: 0, count: 0, changes: 0 };
         replay(disk, |record, _| match record {
             Record::Update(update) => server.put(update.clone()),
             Record::Forgotten(key) => server.items.retain(|item| item.update.key != *key),

@@ -1,9 +1,9 @@
 //! The safety checks for locks, tokens and storage. They look at the clients' own state and clocks
 //! and at what storage writes, never at what the lock service believes.
 
+use super::client::INVENTED_LEAD;
 use super::declare::{Event, Invariant};
 use super::message::Message;
-use super::client::INVENTED_LEAD;
 use super::{Config, Held, Node, Record, Turn};
 use crate::check::{Checker, Examined, Finding, Findings, Judgement};
 use crate::chunks::Chunked;

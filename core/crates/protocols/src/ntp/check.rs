@@ -5,7 +5,7 @@ use super::declare::{Event, Invariant};
 use super::filter::{STAGES, dispersion_us};
 use super::host::{Association, Host, Taken};
 use super::lineage::Lineage;
-use super::message::{Answer, Message, duration, Reply};
+use super::message::{Answer, Message, Reply, duration};
 use super::{Duty, Node};
 use crate::kit::*;
 use crate::world::WALL_START_US;

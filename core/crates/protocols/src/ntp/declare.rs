@@ -1,7 +1,7 @@
 //! What the protocol declares: parameters, states, events, checks and its fault model.
 
-use super::{Rule, Rules};
 use super::message::Kind;
+use super::{Rule, Rules};
 use crate::kit::Field::{From, Index, Node, Value};
 use crate::kit::Synchrony::Asynchronous;
 use crate::kit::*;

@@ -1,8 +1,8 @@
 //! The hierarchy of strata, and the root delay and root dispersion that each stratum passes to the
 //! next (RFC 5905, sections 7.3 and 11.2.3).
 
-use super::filter::dispersion_us;
 use super::Config;
+use super::filter::dispersion_us;
 use crate::kit::*;
 use core::ops::Range;
 

@@ -1,8 +1,8 @@
 //! What the protocol declares: parameters, states, events, checks and promises.
 
-use super::{Rule, Rules};
 use super::message::Kind;
 use super::wire::VALUE_MAX;
+use super::{Rule, Rules};
 use crate::kit::Field::{From, Index, Node, To};
 use crate::kit::Synchrony::{Asynchronous, Synchronous};
 use crate::kit::*;

@@ -77,9 +77,10 @@ impl Wire for Message {
     }
     fn epoch(&self) -> u64 {
         match self {
-            Message::Channel { body: Body::Marker(snapshot) | Body::Appointment(snapshot, _), .. } => {
-                *snapshot
-            }
+            Message::Channel {
+                body: Body::Marker(snapshot) | Body::Appointment(snapshot, _),
+                ..
+            } => *snapshot,
             Message::Channel { body: Body::Report(report), .. } => report.snapshot,
             _ => 0,
         }
@@ -87,7 +88,9 @@ impl Wire for Message {
     fn number(&self) -> u64 {
         match self {
             Message::Channel { body: Body::Transfer(amount), .. } => *amount,
-            Message::Channel { body: Body::Report(report), .. } => report.balance + report.on_the_way,
+            Message::Channel { body: Body::Report(report), .. } => {
+                report.balance + report.on_the_way
+            }
             Message::Request(id, _) | Message::Reply(id, _) => id.number,
             Message::Channel { .. } | Message::Rollback(_) => 0,
         }

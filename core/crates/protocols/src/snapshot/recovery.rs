@@ -2,9 +2,7 @@
 //! each branch stops and tells all others which checkpoints it has. From those lists they all
 //! choose the same recovery line, restore it, and replay the transfers that were in flight.
 
-use super::checkpoint::{
-    Checkpoint, Offer, Record, Totals, coordinated_line, uncoordinated_line,
-};
+use super::checkpoint::{Checkpoint, Offer, Record, Totals, coordinated_line, uncoordinated_line};
 use super::declare::Event;
 use super::{Body, Branch, Config, Message, Node, Recording, Rule};
 use crate::kit::*;

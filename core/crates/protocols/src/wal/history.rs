@@ -2,7 +2,7 @@
 //! judges their replies, and the simulator's costly search for a single order is given nothing to do.
 
 use crate::kit::*;
-use crate::machine::{Answer, Command, OperationData, OperationOutcome};
+use crate::machine::{Answer, Command, OperationData};
 use core::fmt::{self, Display};
 use core::hash::{Hash, Hasher};
 

@@ -4,8 +4,8 @@
 
 use super::super::declare::{Event, Invariant};
 use super::super::merkle::Place;
-use super::super::picture::KeyCache;
 use super::super::message::{Hashes, Message};
+use super::super::picture::KeyCache;
 use super::super::{Node, Server};
 use crate::draw::StableHasher;
 use crate::kit::*;
@@ -158,7 +158,9 @@ impl Comparisons {
         let (round, objects) = match message {
             Message::Hashes(hashes) if event.is_some() => (hashes.round, None),
             Message::Leaves(it) if event.is_some() => (it.round, Some(&it.objects)),
-            Message::Compare(round, objects) | Message::Differ(round, objects) => (*round, Some(objects)),
+            Message::Compare(round, objects) | Message::Differ(round, objects) => {
+                (*round, Some(objects))
+            }
             _ => return,
         };
         let is_picture_free = self.shown().is_none_or(|it| it.is_over);

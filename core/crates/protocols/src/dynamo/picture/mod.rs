@@ -80,22 +80,22 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
     };
     let keys = |keys: usize| Chip::outlined(counted(keys, "key")).colour(keys::DIFFERS);
     Some(match message {
-            Message::Put(_, key, value, _) => {
-                Chip::outlined(brief(&format!("put {key} {value}"))).colour(colour_of(value))
-            }
-            Message::Get(_, key) => Chip::outlined(brief(&format!("get {key}"))),
-            Message::Written(..) => Chip::outlined("ok"),
-            Message::Found(_, object) => with_value("found", object, ""),
-            Message::Store(_, _, object, home) => {
-                let hint = home.map_or(String::new(), |home| format!(" for {}", server_name(home)));
-                with_value("store", object, &hint)
-            }
-            Message::Taken(_) => Chip::outlined("ack"),
-            Message::Fetch(_, key) => Chip::outlined(brief(&format!("fetch {key}"))),
-            Message::Have(_, object) => with_value("has", object, ""),
-            Message::Compare(_, objects) => keys(objects.len()),
-            Message::Differ(_, objects) if objects.is_empty() => return None,
-            Message::Differ(_, objects) => keys(objects.len()),
+        Message::Put(_, key, value, _) => {
+            Chip::outlined(brief(&format!("put {key} {value}"))).colour(colour_of(value))
+        }
+        Message::Get(_, key) => Chip::outlined(brief(&format!("get {key}"))),
+        Message::Written(..) => Chip::outlined("ok"),
+        Message::Found(_, object) => with_value("found", object, ""),
+        Message::Store(_, _, object, home) => {
+            let hint = home.map_or(String::new(), |home| format!(" for {}", server_name(home)));
+            with_value("store", object, &hint)
+        }
+        Message::Taken(_) => Chip::outlined("ack"),
+        Message::Fetch(_, key) => Chip::outlined(brief(&format!("fetch {key}"))),
+        Message::Have(_, object) => with_value("has", object, ""),
+        Message::Compare(_, objects) => keys(objects.len()),
+        Message::Differ(_, objects) if objects.is_empty() => return None,
+        Message::Differ(_, objects) => keys(objects.len()),
         Message::Hashes(it) => Chip::outlined(trees::hashes_text(it)),
         Message::Leaves(it) => keys(it.objects.len()),
     })

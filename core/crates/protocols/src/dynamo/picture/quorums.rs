@@ -1,7 +1,7 @@
 //! The figure of quorums: a column for each replica, and a row for each recent operation with the
 //! replies that it counted.
 
-use super::super::message::{Kind};
+use super::super::message::Kind;
 use super::history::{self, Replies};
 use super::{QUORUMS, View, brief, colour_of, homes, operations, server};
 use crate::common::pictures::operations::{latest_key, recent};

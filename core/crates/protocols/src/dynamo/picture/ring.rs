@@ -2,7 +2,7 @@
 //! clients beside their coordinators.
 
 use super::super::declare::Invariant;
-use super::super::message::{Kind};
+use super::super::message::Kind;
 use super::history::{self, Held};
 use super::{RING, View, brief, colour_of, homes, operations, server};
 use crate::common::pictures::operations::{latest, latest_key, recent};

@@ -59,11 +59,7 @@ impl Server {
                 .epoch(level.into())
                 .index(objects.len() as u64)
                 .emit();
-            self.send_for_repair(
-                from,
-                Message::Leaves(Leaves { round, places, objects }),
-                cx,
-            );
+            self.send_for_repair(from, Message::Leaves(Leaves { round, places, objects }), cx);
         }
     }
 

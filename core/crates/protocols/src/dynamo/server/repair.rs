@@ -31,11 +31,7 @@ impl Server {
             let (op, object) = (Op(cx.random(1, u64::MAX >> 1)), self.object(&key));
             cx.event(Event::HandOff).peer(home).index(object.count()).emit();
             self.hints[index].sent = Some((op, object.clone()));
-            cx.send(
-                home,
-                Message::Store(op, key.clone(), object, None),
-                self.required_write(&key),
-            );
+            cx.send(home, Message::Store(op, key.clone(), object, None), self.required_write(&key));
             if !self.config.rules.is_on(Rule::KeepHints) {
                 cx.write(Record::Delivered(home, key));
             }
@@ -73,12 +69,7 @@ impl Server {
     }
 
     /// Sends an anti-entropy message once all versions that it may reveal are on disk.
-    pub(super) fn send_for_repair(
-        &mut self,
-        peer: NodeId,
-        message: Message,
-        cx: &mut Context,
-    ) {
+    pub(super) fn send_for_repair(&mut self, peer: NodeId, message: Message, cx: &mut Context) {
         let sync = self.config.rules.is_on(Rule::SyncBeforeSend);
         self.bytes_sent += u64::from(message.bytes());
         cx.send(peer, message, if sync { cx.written() } else { WriteId::NONE });

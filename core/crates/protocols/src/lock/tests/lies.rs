@@ -6,7 +6,6 @@ use crate::testing::play_unjudged;
 use crate::testing::{field, play, violated};
 use alloc::format;
 use alloc::vec::Vec;
-use happens_before::run::Run;
 
 #[test]
 fn storage_rejects_an_invented_token_if_tokens_are_signed() {

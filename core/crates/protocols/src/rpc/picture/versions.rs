@@ -50,7 +50,8 @@ fn frame(role: &str, id: NodeId, schema: Schema) -> Part {
 
 fn client_part(view: &View, id: NodeId) -> Option<Part> {
     let schema = view.config_of(id).schema()?;
-    let sent = client(view, id).and_then(|it| it.encoded.as_ref()).filter(|it| it.0 == schema.version);
+    let sent =
+        client(view, id).and_then(|it| it.encoded.as_ref()).filter(|it| it.0 == schema.version);
     let addition = sent.map(|(_, bytes)| schema.read(bytes));
     let cells = Part::row().with_all(fields(schema, addition.as_ref(), false));
     let is_rejected = client(view, id).is_some_and(|it| it.rejected.is_some() && it.open.is_none());
