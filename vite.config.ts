@@ -2,7 +2,7 @@
 // relative, so that dist/ works below any path of any static file server. The mode `player`
 // builds only the widget and its frame, for `npm run build:player`.
 import type { ServerResponse } from "node:http";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { defineConfig, type Plugin } from "vite";
 import { addressConstants } from "./scripts/lib/addresses.mjs";
 import { coursePlugin } from "./scripts/build/course/plugin.js";
@@ -19,11 +19,11 @@ import { thumbnails } from "./scripts/build/thumbnails.mjs";
 import { workerOptions } from "./scripts/build/worker.mjs";
 import { texts } from "./scripts/build/texts.mjs";
 
-const PAGE = fileURLToPath(new URL("web/index.html", import.meta.url));
+const PAGE = join(import.meta.dirname, "web/index.html");
 /** The page for an `<iframe>`. */
-const FRAME = fileURLToPath(new URL("web/embed.html", import.meta.url));
+const FRAME = join(import.meta.dirname, "web/embed.html");
 /** The entry that upgrades `<happens-before>` on other people's pages. */
-const PLAYER = fileURLToPath(new URL("web/embed.ts", import.meta.url));
+const PLAYER = join(import.meta.dirname, "web/embed.ts");
 
 /** Puts the picture of the first instant into the HTML, in development and in the build. */
 function posterPlugin(): Plugin {

@@ -1,5 +1,5 @@
 // Unit tests under Node: beside the page's code, and what crosses into the wasm module.
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { defineConfig, type Plugin } from "vitest/config";
 import { addressConstants } from "./scripts/lib/addresses.mjs";
@@ -15,11 +15,7 @@ const wasmFileUrls: Plugin = {
   },
 };
 
-const FILES = ["web", "tests/node"].flatMap((folder) =>
-  readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".test.ts"))
-    .map((name) => `${folder}/${name.replaceAll("\\", "/")}`),
-);
+const FILES = globSync("{web,tests/node}/**/*.test.ts").map((path) => path.replaceAll("\\", "/"));
 const filesWith = (pattern: RegExp) =>
   FILES.filter((file) => pattern.test(readFileSync(file, "utf8")));
 

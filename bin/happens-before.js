@@ -4,7 +4,7 @@
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { constants } from "node:os";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
 /** The command's exit code for input that it cannot use. */
 const UNUSABLE = 3;
@@ -12,7 +12,7 @@ const UNUSABLE = 3;
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"];
 
 /** @param {string} path */
-const here = (path) => fileURLToPath(new URL(path, import.meta.url));
+const here = (path) => join(import.meta.dirname, path);
 
 /** @param {string} message @returns {never} */
 function fail(message) {

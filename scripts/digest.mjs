@@ -3,7 +3,7 @@
 // is that of the sources as they are now: it is built first, silently unless that fails.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
 const UNREADABLE = 3;
 
@@ -25,7 +25,7 @@ function read(file) {
 const file = process.argv[2] ?? refuse("usage: npm run -s digest -- FILE");
 const text = read(file);
 
-const generate = fileURLToPath(new URL("generate.mjs", import.meta.url));
+const generate = join(import.meta.dirname, "generate.mjs");
 const built = spawnSync(process.execPath, [generate], { encoding: "utf8" });
 if (built.status !== 0) {
   console.error(built.stdout + built.stderr);

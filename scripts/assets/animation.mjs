@@ -1,7 +1,7 @@
 // The README's animation, from a real run: `node scripts/assets/animation.mjs [COMMAND]`. The
 // command draws each instant, and Chromium paints it. Without an argument, the script uses the
 // command that `npm run package` builds.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -31,14 +31,10 @@ function fontFace(name) {
 
 /** The SVG of each instant. */
 function draw() {
-  const folder = mkdtempSync(join(tmpdir(), "happens-before-animation-"));
-  try {
-    const at = TIMES.flatMap((ms) => ["--at", `${ms}ms`]);
-    run(process.argv[2] ?? COMMAND, ["render", SCENARIO, "--theme", "light", ...at, "-o", folder]);
-    return TIMES.map((ms) => readFileSync(join(folder, `${SCENARIO}-${ms}ms.svg`), "utf8"));
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), "happens-before-animation-"));
+  const flags = ["--theme", "light", ...TIMES.flatMap((ms) => ["--at", `${ms}ms`])];
+  run(process.argv[2] ?? COMMAND, ["render", SCENARIO, ...flags, "-o", folder.path]);
+  return TIMES.map((ms) => readFileSync(join(folder.path, `${SCENARIO}-${ms}ms.svg`), "utf8"));
 }
 
 /** Runs in the browser. Returns the picture's pixels in base64, which is quick to transfer.

@@ -1,7 +1,7 @@
 // How long checks of histories take in the module that the page loads, beside the native ones: the
 // same files, drawn by the benchmark. `node scripts/bench/checks.mjs` after `npm run build`; prints
 // a line for each workload, judges nothing.
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Failure, output } from "../lib/stages.mjs";
@@ -53,29 +53,25 @@ function native(name, folder) {
 
 /** @param {string} name @param {number} rounds */
 function compare(name, rounds) {
-  const folder = mkdtempSync(join(tmpdir(), "happens-before-checks-"));
+  using folder = mkdtempDisposableSync(join(tmpdir(), "happens-before-checks-"));
   /** @type {Map<string, { here: number[], there: number[] }>} */
   const times = new Map();
-  try {
-    for (let round = 0; round < rounds; round += 1)
-      for (const { workload, setting, median: there } of native(name, folder)) {
-        const own = readdirSync(folder).filter((file) =>
-          file.startsWith(`${workload}, ${setting}, `),
-        );
-        if (own.length === 0) continue;
-        const texts = own.map((file) => readFileSync(join(folder, file), "utf8"));
-        // A browser compiles quickly at first, and well only what runs for longer.
-        const warmed = performance.now() + (round === 0 ? WARM_MS : 0);
-        while (performance.now() < warmed) texts.forEach(millis);
-        const title = `${workload} (${setting})`;
-        const known = times.get(title) ?? { here: [], there: [] };
-        known.here.push(median(texts.map(millis)));
-        known.there.push(there);
-        times.set(title, known);
-      }
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  for (let round = 0; round < rounds; round += 1)
+    for (const { workload, setting, median: there } of native(name, folder.path)) {
+      const own = readdirSync(folder.path).filter((file) =>
+        file.startsWith(`${workload}, ${setting}, `),
+      );
+      if (own.length === 0) continue;
+      const texts = own.map((file) => readFileSync(join(folder.path, file), "utf8"));
+      // A browser compiles quickly at first, and well only what runs for longer.
+      const warmed = performance.now() + (round === 0 ? WARM_MS : 0);
+      while (performance.now() < warmed) texts.forEach(millis);
+      const title = `${workload} (${setting})`;
+      const known = times.get(title) ?? { here: [], there: [] };
+      known.here.push(median(texts.map(millis)));
+      known.there.push(there);
+      times.set(title, known);
+    }
   for (const [title, { here, there }] of times) {
     const ratio = (median(here) / median(there)).toFixed(2);
     const [own, other] = [median(here), median(there)].map((value) => value.toFixed(2));

@@ -1,6 +1,6 @@
 // Copies what has been built into package/, with a manifest that has no build scripts: the npm
 // package as it is released. An install from git packs the same files from the repository's root.
-import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { addresses } from "../lib/addresses.mjs";
 import { ROOT } from "../lib/stages.mjs";
@@ -11,8 +11,8 @@ const CONTENTS = ["bin", "dist", "custom-elements.json", "SKILL.md", ...LICENCES
 const DOCS = join(ROOT, "dist/docs");
 
 // Binaries that come from other machines lose their mode on the way.
-for (const entry of readdirSync(join(ROOT, "bin"), { recursive: true, withFileTypes: true }))
-  if (entry.name.startsWith("happens-before")) chmodSync(join(entry.parentPath, entry.name), 0o755);
+for (const path of globSync("bin/**/happens-before*", { cwd: ROOT }))
+  chmodSync(join(ROOT, path), 0o755);
 
 for (const name of CONTENTS) {
   rmSync(join(PACKAGE, name), { recursive: true, force: true });

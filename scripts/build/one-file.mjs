@@ -2,7 +2,6 @@
 // style and fonts. `web/player/features/export/one-file.ts` puts the rest in when somebody saves it.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { addressConstants } from "../lib/addresses.mjs";
 import { gzippedModules } from "./gzipped-modules.mjs";
@@ -11,7 +10,7 @@ import { withoutMissingEngines } from "./missing-engines.mjs";
 import { texts } from "./texts.mjs";
 import { workerOptions } from "./worker.mjs";
 
-const WEB = fileURLToPath(new URL("../../web", import.meta.url));
+const WEB = join(import.meta.dirname, "../../web");
 const ENGINE = "\0engine-of-the-page";
 
 /**

@@ -1,5 +1,5 @@
 // Prints the size of the built site's wasm modules.
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 
 /** Each module by the beginning of its file's name. */
@@ -15,9 +15,9 @@ const MODULES = {
 const kilobytes = (bytes) => `${Math.round(bytes / 1000)} kB`;
 
 const site = process.argv[2] ?? "dist";
-const files = readdirSync(site, { recursive: true, encoding: "utf8" });
+const files = globSync("**/*.wasm.gz", { cwd: site }).toSorted();
 for (const [prefix, what] of Object.entries(MODULES)) {
-  const file = files.find((path) => path.endsWith(".wasm.gz") && path.includes(prefix));
+  const file = files.find((path) => path.includes(prefix));
   if (file === undefined) continue;
   const gzipped = readFileSync(`${site}/${file}`);
   const bytes = gunzipSync(gzipped).length;

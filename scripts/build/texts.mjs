@@ -1,11 +1,10 @@
 // The page's texts: resolves `import * as texts from "#texts"` to the language that the page speaks,
 // and fills in `{{name}}` in its HTML.
 import { readdirSync } from "node:fs";
-import { basename } from "node:path";
-import { fileURLToPath } from "node:url";
+import { basename, join } from "node:path";
 import { runnerImport } from "vite";
 
-const TEXTS = fileURLToPath(new URL("../../web/texts", import.meta.url));
+const TEXTS = join(import.meta.dirname, "../../web/texts");
 const LIVE = "\0texts";
 /** The texts need nothing of the page's build. @type {import("vite").InlineConfig} */
 const OWN = { configFile: false, logLevel: "error" };

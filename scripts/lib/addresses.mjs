@@ -2,9 +2,9 @@
 // `homepage` in Cargo.toml, and are empty in a plain clone.
 // `node scripts/lib/addresses.mjs REPOSITORY [SITE]` fills them in; the workflows do that.
 import { readFileSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
-const MANIFEST = fileURLToPath(new URL("../../Cargo.toml", import.meta.url));
+const MANIFEST = join(import.meta.dirname, "../../Cargo.toml");
 
 /** @param {string} key */
 const line = (key) => new RegExp(`^${key} = "(.*)"$`, "m");

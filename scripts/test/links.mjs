@@ -1,7 +1,7 @@
 // Finds broken links and anchors in Markdown files and in a built site. Only local files are
 // checked: no link to another host is followed.
-import { readdirSync, readFileSync } from "node:fs";
-import { basename, dirname, join, sep } from "node:path";
+import { globSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { check, LinkState } from "linkinator";
 import { Failure } from "../lib/stages.mjs";
 
@@ -40,10 +40,10 @@ const FOREIGN =
  */
 export async function checkLinks(folder) {
   const root = dirname(folder);
-  const pages = readdirSync(folder, { recursive: true, encoding: "utf8" })
-    // rustdoc checks its own pages.
-    .filter((file) => file.endsWith(".html") && !file.startsWith(`api${sep}`))
-    .map((file) => join(basename(folder), file));
+  // rustdoc checks its own pages.
+  const pages = globSync("**/*.html", { cwd: folder, exclude: ["api/**"] }).map((file) =>
+    join(basename(folder), file),
+  );
   const foreign = pages.flatMap((page) =>
     [...readFileSync(join(root, page), "utf8").matchAll(FOREIGN)].map(
       ([, url]) => `${page}: ${url}`,

@@ -1,5 +1,5 @@
 // How a lesson helps a reader who is working on a task.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
@@ -43,15 +43,11 @@ Servers crash.
 `;
 
 function courseOf(challenge: string) {
-  const folder = mkdtempSync(join(tmpdir(), "course-"));
-  mkdirSync(join(folder, "1-crashes"));
-  writeFileSync(join(folder, "1-crashes/README.md"), "# Crashes\n\nServers crash.\n");
-  writeFileSync(join(folder, "1-crashes/99-crash-challenge.md"), challenge);
-  try {
-    return compileCourse(folder).course;
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), "course-"));
+  mkdirSync(join(folder.path, "1-crashes"));
+  writeFileSync(join(folder.path, "1-crashes/README.md"), "# Crashes\n\nServers crash.\n");
+  writeFileSync(join(folder.path, "1-crashes/99-crash-challenge.md"), challenge);
+  return compileCourse(folder.path).course;
 }
 
 async function openChallenge(page: Page) {

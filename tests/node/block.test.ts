@@ -1,10 +1,10 @@
 // Fenced blocks of documentation, as the plug-ins hand them to the engine.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import MarkdownIt from "markdown-it";
 import { remark } from "remark";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
 import { readFence } from "../../web/package/fence.js";
 import { elementsOf } from "../../web/package/hast.js";
@@ -77,9 +77,8 @@ test("remark's errors give the file and its line", () => {
 });
 
 test("markdown-it's errors count the front matter that the tool removed", () => {
-  const folder = mkdtempSync(join(tmpdir(), "happens-before-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const path = join(folder, "a.md");
+  using folder = mkdtempDisposableSync(join(tmpdir(), "happens-before-"));
+  const path = join(folder.path, "a.md");
   writeFileSync(path, `---\ntitle: A\n---\nText\n~~~happens-before\n${MISSPELT}~~~\n`);
   const rules: { fence?: (...given: unknown[]) => string } = {};
   happensBefore({ renderer: { rules } });

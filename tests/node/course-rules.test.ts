@@ -1,6 +1,6 @@
 // Content rules for the real course: routes explain their terms, no task is trivial or can be guessed,
 // and the references are fit for a student.
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { compileCourse, COURSE_FOLDER } from "../../scripts/build/course/compile.js";
@@ -53,11 +53,9 @@ test("no task only flips a switch: it offers choices, or it asks a question", ()
   expect(flips.map(({ lesson, task }) => `${lesson.name}: ${task.goal}`)).toEqual([]);
 });
 
-const files = readdirSync(COURSE_FOLDER, { recursive: true, encoding: "utf8" });
-
 /** The goals in a lesson's file, with the comments that the compiled course leaves out. */
 function writtenIn(name: string) {
-  const file = files.find((it) => new RegExp(`^\\d.*[/\\\\]\\d+-${name}\\.md$`).test(it)) ?? "";
+  const [file = ""] = globSync(`[0-9]*/+([0-9])-${name}.md`, { cwd: COURSE_FOLDER });
   return notesIn(readFileSync(join(COURSE_FOLDER, file), "utf8"));
 }
 

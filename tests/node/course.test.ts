@@ -1,8 +1,8 @@
 // The course compiler, and the real course's solutions as the page applies them.
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
 import type { Assessment } from "../../web/engine/interface.js";
@@ -56,16 +56,18 @@ test("a lesson is compiled into prose, a prediction and steps", () => {
 });
 
 test("a step keeps the comments about its picture, except buttons that could solve a task", () => {
-  const folder = mkdtempSync(join(tmpdir(), "course-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  cpSync(FIXTURE, folder, { recursive: true });
+  using folder = mkdtempDisposableSync(join(tmpdir(), "course-"));
+  cpSync(FIXTURE, folder.path, { recursive: true });
   const notes = ["# name: n1 Primary", '# button: "Crash it" crash n1'];
-  writeFileSync(join(folder, "shared.hb"), `# summary: A.\n${notes.join("\n")}\nprotocol raft\n`);
-  const path = join(folder, "1-failover", LESSON);
+  writeFileSync(
+    join(folder.path, "shared.hb"),
+    `# summary: A.\n${notes.join("\n")}\nprotocol raft\n`,
+  );
+  const path = join(folder.path, "1-failover", LESSON);
   const include = "<!--@include: ../shared.hb-->";
   const lesson = readFileSync(path, "utf8").replace(/<!--@include.*/, include);
   writeFileSync(path, lesson.replace("protocol raft", include));
-  const [toSolve, toWatch] = lessonsOf(compileCourse(folder).course)[0]?.steps ?? [];
+  const [toSolve, toWatch] = lessonsOf(compileCourse(folder.path).course)[0]?.steps ?? [];
   expect(toSolve?.text.match(/^#.*/gm)).toEqual([notes[0]]);
   expect(toWatch?.text.match(/^#.*/gm)).toEqual(notes);
 });
@@ -129,16 +131,15 @@ test.each([
   ["glossary.md", "leader-dies", "leader-lives", ':9: there is no scenario called "leader-lives"'],
   ["glossary.md", "## Timeout", "## Leaders", ':11: the term "Leaders" is already defined at'],
 ])("a mistake is reported with its file and line: %s, %s", (file, right, wrong, message) => {
-  const folder = mkdtempSync(join(tmpdir(), "course-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  cpSync(FIXTURE, folder, { recursive: true });
+  using folder = mkdtempDisposableSync(join(tmpdir(), "course-"));
+  cpSync(FIXTURE, folder.path, { recursive: true });
   const edit = (name: string, from: string, to: string): void => {
-    const path = join(folder, "1-failover", name);
+    const path = join(folder.path, "1-failover", name);
     writeFileSync(path, readFileSync(path, "utf8").replace(from, to));
   };
   edit(LESSON, "../../../../core", resolve("core"));
   edit(file, right, wrong);
-  expect(() => compileCourse(folder)).toThrow(file + message);
+  expect(() => compileCourse(folder.path)).toThrow(file + message);
 });
 
 test.each([
@@ -152,12 +153,11 @@ test.each([
     `:6: ../1-failover/${LESSON} is in`,
   ],
 ])("a mistake in a route is reported with its line: %s", (item, message) => {
-  const folder = mkdtempSync(join(tmpdir(), "course-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  cpSync(FIXTURE, folder, { recursive: true });
-  mkdirSync(join(folder, "routes"));
-  writeFileSync(join(folder, "routes/1-short.md"), `# Short\n\nIt is short.\n\n- ${item}\n`);
-  expect(() => compileCourse(folder)).toThrow(`1-short.md${message}`);
+  using folder = mkdtempDisposableSync(join(tmpdir(), "course-"));
+  cpSync(FIXTURE, folder.path, { recursive: true });
+  mkdirSync(join(folder.path, "routes"));
+  writeFileSync(join(folder.path, "routes/1-short.md"), `# Short\n\nIt is short.\n\n- ${item}\n`);
+  expect(() => compileCourse(folder.path)).toThrow(`1-short.md${message}`);
 });
 
 test("the reader's scenarios have none of their tasks' notes", () => {

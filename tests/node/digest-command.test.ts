@@ -1,6 +1,6 @@
 // `npm run -s digest -- FILE` prints the native digest of a scenario, or its errors.
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -25,11 +25,10 @@ test(
 test(
   "reports the position of an error in the scenario",
   () => {
-    const folder = mkdtempSync(join(tmpdir(), "digest-"));
-    const file = join(folder, "wrong.hb");
+    using folder = mkdtempDisposableSync(join(tmpdir(), "digest-"));
+    const file = join(folder.path, "wrong.hb");
     writeFileSync(file, "protocol raft\nnodes many\n");
     const { status, stdout, stderr } = digest(file);
-    rmSync(folder, { recursive: true });
     expect([status, stdout]).toEqual([3, ""]);
     expect(stderr).toContain(`${file}:2:7: `);
   },

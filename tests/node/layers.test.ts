@@ -1,6 +1,6 @@
 // The page's folders use only those that come before them in the table of web/README.md.
 
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, test } from "vitest";
 
@@ -15,9 +15,10 @@ const ORDER = table.split("\n").flatMap((row) => {
 });
 const rankOf = (path: string) => ORDER.findIndex((it) => `${path}/`.startsWith(`${it}/`));
 
-const FILES = readdirSync("web", { recursive: true, encoding: "utf8" })
-  .map((name) => name.replaceAll("\\", "/"))
-  .filter((name) => /\.[jt]s$/.test(name) && !/^(?:generated|public)\/|^embed-loader/.test(name));
+const FILES = globSync("**/*.{js,ts}", {
+  cwd: "web",
+  exclude: ["generated/**", "public/**", "embed-loader*"],
+}).map((name) => name.replaceAll("\\", "/"));
 
 /** The files of the page that a module imports, fetches on demand or starts as a worker. */
 function used(file: string, source: string) {

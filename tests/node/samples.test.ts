@@ -1,10 +1,10 @@
 // Runs the manual's `console` blocks. `$ cat FILE` defines a file, and what follows `$ happens-before`
 // must be the command's output. A line with only "…" stands for lines that are left out.
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { COMMAND } from "./command.js";
 
 const OMISSION = "…";
@@ -41,17 +41,16 @@ test("every command with a prompt is in a sample", () => {
 });
 
 test.each(SAMPLES)("the sample in $page is what the command prints", ({ text }) => {
-  const folder = mkdtempSync(join(tmpdir(), "sample-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  using folder = mkdtempDisposableSync(join(tmpdir(), "sample-"));
   for (const step of text.split(/^\$ /m).slice(1)) {
     const [line = "", ...shown] = step.trimEnd().split("\n");
     const [program, ...args] = line.split(" ");
     if (program === "cat") {
-      writeFileSync(join(folder, ...args), `${shown.join("\n")}\n`);
+      writeFileSync(join(folder.path, ...args), `${shown.join("\n")}\n`);
       continue;
     }
     expect(program).toBe("happens-before");
-    const { stdout, stderr } = spawnSync(COMMAND, args, { cwd: folder, encoding: "utf8" });
+    const { stdout, stderr } = spawnSync(COMMAND, args, { cwd: folder.path, encoding: "utf8" });
     const output = `${stdout}${stderr}`.trimEnd().split("\n");
     // If they differ, comparing the two shows where.
     expect(matches(output, shown) ? shown : output).toEqual(shown);

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -176,22 +176,18 @@ describe("the node library", () => {
   });
 
   test("runs unchanged under Node", () => {
-    const folder = mkdtempSync(join(tmpdir(), "node-library-"));
+    using folder = mkdtempDisposableSync(join(tmpdir(), "node-library-"));
     const source = `const node = require("./node"); node.main(); node.show({ a: node.disk.read() });
       node.on("who", (request) => node.reply(request, { type: "who_ok", peers: node.peers() }));`;
     const lines = [INIT, { type: "who", msg_id: 2 }, { type: "other", msg_id: 3 }].map((body) =>
       lineFrom("c0", body),
     );
-    try {
-      writeFileSync(join(folder, "node.js"), library);
-      writeFileSync(join(folder, "main.js"), source);
-      const options = { cwd: folder, input: `${lines.join("\n")}\n`, stdio: "pipe" } as const;
-      const printed = String(execFileSync(process.execPath, ["main.js"], options)).trim();
-      const node = boot(source);
-      expect(printed.split("\n")).toEqual(lines.flatMap((line) => node.step({ line }).lines));
-      expect(bodies(printed.split("\n"))).toMatchObject([{}, { peers: ["n1"] }, { code: 10 }]);
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+    writeFileSync(join(folder.path, "node.js"), library);
+    writeFileSync(join(folder.path, "main.js"), source);
+    const options = { cwd: folder.path, input: `${lines.join("\n")}\n`, stdio: "pipe" } as const;
+    const printed = String(execFileSync(process.execPath, ["main.js"], options)).trim();
+    const node = boot(source);
+    expect(printed.split("\n")).toEqual(lines.flatMap((line) => node.step({ line }).lines));
+    expect(bodies(printed.split("\n"))).toMatchObject([{}, { peers: ["n1"] }, { code: 10 }]);
   });
 });

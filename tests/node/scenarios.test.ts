@@ -1,6 +1,6 @@
 // Plays every scenario of the protocols in WebAssembly. The digests are pinned in the scenario files,
 // where the native command checks them too. It also draws a few of their figures.
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { loadBuild } from "../../scripts/lib/builds.mjs";
 import { CATALOGUE, loadEngine, PINNED_DIGESTS } from "../../scripts/lib/engine.mjs";
@@ -15,9 +15,8 @@ type Run = InstanceType<typeof Engine>;
 const VIOLATED = 1;
 
 /** The scenarios that show a bug being caught, a check failing or a paper's example. */
-const IN_TESTS = readdirSync(PROTOCOLS, { recursive: true, encoding: "utf8" })
+const IN_TESTS = globSync("*/**/tests/**/*.hb", { cwd: PROTOCOLS })
   .map((path) => path.replaceAll("\\", "/"))
-  .filter((path) => /\/tests\/.*\.hb$/.test(path))
   .map((name) => ({ name, text: readFileSync(`${PROTOCOLS}/${name}`, "utf8") }));
 
 const checksOf = (engine: Run): CheckView[] => engine.checks();

@@ -1,15 +1,21 @@
 // All of the page's texts are in web/texts/, every one is used, every language has all of them, and
 // a page switches language as a whole.
 
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  globSync,
+  mkdtempDisposableSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { build, parseSync, Visitor } from "vite";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { texts } from "../../scripts/build/texts.mjs";
 
-const WEB = fileURLToPath(new URL("../../web", import.meta.url));
+const WEB = join(import.meta.dirname, "../../web");
 const TEXTS = `${WEB}/texts`;
 /** Attributes that are read out or shown. */
 const SAID =
@@ -18,9 +24,10 @@ const SAID =
 const HOLE = "\u0001";
 
 /** The page's own modules, with their code. */
-const modules = readdirSync(WEB, { recursive: true, encoding: "utf8" })
-  .filter((name) => name.endsWith(".ts") && !/^(generated|texts)|\.test\.ts$/.test(name))
-  .map((name) => ({ name, code: readFileSync(join(WEB, name), "utf8") }));
+const modules = globSync("**/*.ts", {
+  cwd: WEB,
+  exclude: ["generated/**", "texts/**", "**/*.test.ts"],
+}).map((name) => ({ name, code: readFileSync(join(WEB, name), "utf8") }));
 
 type Language = Readonly<Record<string, unknown>>;
 
@@ -155,25 +162,30 @@ test("every language has all of the English texts", async () => {
 });
 
 test("with a second language, the page uses that of the closest lang attribute", async () => {
-  const directory = mkdtempSync(join(tmpdir(), "texts-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  cpSync(`${TEXTS}/speech.ts`, `${directory}/speech.ts`);
-  writeFileSync(`${directory}/en.ts`, 'export const play = "Play";\nexport const stop = "Stop";');
-  writeFileSync(`${directory}/de.ts`, 'export const play = "Los";\nexport const stop = "Halt";');
+  using directory = mkdtempDisposableSync(join(tmpdir(), "texts-"));
+  cpSync(`${TEXTS}/speech.ts`, `${directory.path}/speech.ts`);
+  writeFileSync(
+    `${directory.path}/en.ts`,
+    'export const play = "Play";\nexport const stop = "Stop";',
+  );
+  writeFileSync(
+    `${directory.path}/de.ts`,
+    'export const play = "Los";\nexport const stop = "Halt";',
+  );
   const page = `import * as texts from "#texts";
     export { speakAs } from "./speech.ts";
     export const says = () => texts.play;`;
-  writeFileSync(`${directory}/page.ts`, page);
+  writeFileSync(`${directory.path}/page.ts`, page);
   const built = await build({
     configFile: false,
-    root: directory,
+    root: directory.path,
     logLevel: "error",
-    plugins: [texts({ directory })],
+    plugins: [texts({ directory: directory.path })],
     build: {
       write: false,
       minify: false,
       rolldownOptions: {
-        input: `${directory}/page.ts`,
+        input: `${directory.path}/page.ts`,
         preserveEntrySignatures: "strict",
         output: { codeSplitting: false },
       },

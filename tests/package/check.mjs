@@ -1,17 +1,16 @@
 // Tests the npm package as a user gets it: packs it, lints it with publint and "Are the types
 // wrong?", installs it into a fresh project, and uses it from Node, strict TypeScript and a Vite
 // page. `npm run test:all -- "npm package, installed"` installs the linters and runs it.
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import sirv from "sirv";
 import { build } from "vite";
 import { launchChromium } from "../../scripts/lib/chromium.mjs";
 import { Failure, output, ROOT, run, runNode } from "../../scripts/lib/stages.mjs";
 
-const PROJECT = fileURLToPath(new URL("project", import.meta.url));
+const PROJECT = join(import.meta.dirname, "project");
 const LINTERS = "tests/package/node_modules";
 const STRICT =
   "--noEmit --strict --ignoreConfig --target es2022 --lib es2023,dom,dom.iterable,esnext.disposable";
@@ -76,17 +75,13 @@ async function open(project) {
   }
 }
 
-const folder = mkdtempSync(join(tmpdir(), "happens-before-package-"));
-try {
-  const tarball = pack(folder);
-  runNode(`${LINTERS}/publint/src/cli.js`, ["package", "--strict"]);
-  runNode(`${LINTERS}/@arethetypeswrong/cli/dist/index.js`, [tarball, "--profile", "esm-only"]);
-  const project = join(folder, "project");
-  install(project, tarball);
-  run(process.execPath, [join(project, "run.mjs")]);
-  compile(project);
-  await open(project);
-  console.log("the package works in Node, in strict TypeScript and in a page that Vite builds");
-} finally {
-  rmSync(folder, { recursive: true });
-}
+using folder = mkdtempDisposableSync(join(tmpdir(), "happens-before-package-"));
+const tarball = pack(folder.path);
+runNode(`${LINTERS}/publint/src/cli.js`, ["package", "--strict"]);
+runNode(`${LINTERS}/@arethetypeswrong/cli/dist/index.js`, [tarball, "--profile", "esm-only"]);
+const project = join(folder.path, "project");
+install(project, tarball);
+run(process.execPath, [join(project, "run.mjs")]);
+compile(project);
+await open(project);
+console.log("the package works in Node, in strict TypeScript and in a page that Vite builds");

@@ -1,13 +1,11 @@
 // A user's bundler copies a worker as it is, so a worker of the package must import no other file.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../scripts/lib/stages.mjs";
 
 const DIST = join(ROOT, "package/dist");
-const workers = readdirSync(DIST, { recursive: true, encoding: "utf8" }).filter((name) =>
-  /worker-[\w-]{8}\.js$/.test(name),
-);
+const workers = globSync("**/*worker-????????.js", { cwd: DIST });
 assert.ok(
   workers.some((name) => name.includes("explore-worker")),
   workers.join(),

@@ -2,7 +2,7 @@
 // them when a scenario needs another.
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,15 +10,14 @@ import sirv from "sirv";
 import { launchChromium } from "../../scripts/lib/chromium.mjs";
 import { runNode } from "../../scripts/lib/stages.mjs";
 
-const site = mkdtempSync(join(tmpdir(), "happens-before-player-"));
-process.once("exit", () => rmSync(site, { recursive: true }));
+using site = mkdtempDisposableSync(join(tmpdir(), "happens-before-player-"));
 
-writeFileSync(join(site, "notes.txt"), "not a player");
-assert.throws(() => runNode("scripts/build-player.mjs", ["gossip", "--out", site]));
-assert.deepEqual(readdirSync(site), ["notes.txt"]);
+writeFileSync(join(site.path, "notes.txt"), "not a player");
+assert.throws(() => runNode("scripts/build-player.mjs", ["gossip", "--out", site.path]));
+assert.deepEqual(readdirSync(site.path), ["notes.txt"]);
 
-runNode("scripts/build-player.mjs", ["gossip", "two-generals", "--out", join(site, "player")]);
-const modules = readdirSync(join(site, "player/assets")).filter((name) =>
+runNode("scripts/build-player.mjs", ["gossip", "two-generals", "--out", join(site.path, "player")]);
+const modules = readdirSync(join(site.path, "player/assets")).filter((name) =>
   name.endsWith(".wasm.gz"),
 );
 assert.equal(modules.length, 1, modules.join());
@@ -33,9 +32,9 @@ const tags = [...played.map(({ text }) => text), "protocol paxos\n"].map(
     `<script type="text/happens-before">${text}</script></happens-before>`,
 );
 const head = '<meta charset="utf-8"><script src="player/embed.js"></script>';
-writeFileSync(join(site, "index.html"), head + tags.join(""));
+writeFileSync(join(site.path, "index.html"), head + tags.join(""));
 
-const server = createServer(sirv(site, { dev: true })).listen(0, "127.0.0.1");
+const server = createServer(sirv(site.path, { dev: true })).listen(0, "127.0.0.1");
 await once(server, "listening");
 const browser = await launchChromium();
 try {
