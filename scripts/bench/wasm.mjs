@@ -59,8 +59,7 @@ async function inNode(bytes) {
 /** @param {Buffer} bytes @param {import("@playwright/test").Page} page @returns {Promise<Subject>} */
 async function inPage(bytes, page) {
   await page.evaluate(async (text) => {
-    const raw = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
-    const { instance } = await WebAssembly.instantiate(raw);
+    const { instance } = await WebAssembly.instantiate(Uint8Array.fromBase64(text));
     Reflect.set(globalThis, "work", instance.exports["work"]);
   }, bytes.toString("base64"));
   return (workload, size) =>

@@ -62,12 +62,8 @@ export function moduleFromFile(url: string): Bytes | undefined {
   return bytes[0] === GZIP ? process.getBuiltinModule("node:zlib").gunzipSync(bytes) : bytes;
 }
 
-function decoded(dataUrl: string): Bytes {
-  const binary = atob(dataUrl.slice(dataUrl.indexOf(",") + 1));
-  const bytes = new Uint8Array(binary.length);
-  for (let index = 0; index < bytes.length; index += 1) bytes[index] = binary.charCodeAt(index);
-  return bytes;
-}
+const decoded = (dataUrl: string): Bytes =>
+  Uint8Array.fromBase64(dataUrl.slice(dataUrl.indexOf(",") + 1));
 
 /** The part of Node's `process` that is used here. */
 interface NodeProcess {

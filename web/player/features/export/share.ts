@@ -78,14 +78,15 @@ async function originIn(fields: URLSearchParams): Promise<{ origin?: Origin }> {
 
 /** Compresses a text into characters that an address can hold. */
 export async function packText(text: string): Promise<string> {
-  return toBase64Url(await deflate(new TextEncoder().encode(text)));
+  const bytes = await deflate(new TextEncoder().encode(text));
+  return bytes.toBase64({ alphabet: "base64url", omitPadding: true });
 }
 
 /** The inverse of `packText`. Throws `BadLink`. */
 export async function unpackText(packed: string): Promise<string> {
   try {
     const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-    return decoder.decode(await inflate(fromBase64Url(packed)));
+    return decoder.decode(await inflate(Uint8Array.fromBase64(packed, { alphabet: "base64url" })));
   } catch (error: unknown) {
     throw error instanceof BadLink ? error : new BadLink(texts.linkDamaged);
   }
@@ -129,15 +130,4 @@ async function gather(
     offset += part.length;
   }
   return whole;
-}
-
-function toBase64Url(bytes: Uint8Array): string {
-  let binary = "";
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
-}
-
-function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
-  const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
-  return Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
 }
