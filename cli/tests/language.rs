@@ -1,7 +1,6 @@
 //! Scenarios written the way a newcomer would guess, and the limits at which a run stops.
 
 use crate::common::{GOOD, HOLDS, UNKNOWN, UNREADABLE, VIOLATED, call};
-use happens_before::language::{Mode, other_names};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 
@@ -30,8 +29,8 @@ fn every_protocol_runs_with_its_name_alone() {
 #[test]
 fn every_alias_gives_the_same_run() {
     for declaration in DECLARATIONS {
-        for name in other_names(declaration.name) {
-            let mode = Mode::named(name).map(|it| format!("set {} {}", it.parameter, it.value));
+        for name in declaration.names.all() {
+            let mode = declaration.names.mode(name).map(|it| format!("set {} {}", it.parameter, it.value));
             let own = format!("protocol {}\n{}", declaration.name, mode.unwrap_or_default());
             assert_eq!(digest(&format!("protocol {name}")), digest(&own), "{name}");
             assert!(DECLARATIONS.iter().all(|other| other.name != name), "{name}");

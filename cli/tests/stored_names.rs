@@ -7,7 +7,7 @@ use happens_before::catalogue::CATALOGUE;
 use happens_before::declare::{Declaration, EventKind, Unit, WORLD_EVENTS};
 use happens_before::design::{self, Metric, PartKind, Setting, Verb};
 use happens_before::language::check_called;
-use happens_before_maelstrom::{DECLARATIONS, DECLARATIONS};
+use happens_before_maelstrom::DECLARATIONS;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 

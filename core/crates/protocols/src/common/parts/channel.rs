@@ -93,7 +93,7 @@ mod tests {
             let taken = order.iter().flat_map(|&number| channels.take(1, number, &()));
             let taken: Vec<u64> = taken.map(|(number, ())| number).collect();
             assert_eq!(taken, (1..=count).collect::<Vec<_>>());
-            assert_eq!(channels.waiting(), 0);
+            assert!(channels.ends.iter().all(|end| end.early.is_empty()));
         }
     }
 

@@ -48,7 +48,7 @@ pub(crate) fn try_promises(trial: &Trial, seeds: Range<u64>) -> Tried {
             let name = declaration.checks[check].formal;
             let is_promised =
                 promises_under(run.parsed(), declaration, check, timing, "crash-recovery");
-            assert!(!promises, "seed {seed}: {name} {violation:?}\n{scenario}");
+            assert!(!is_promised, "seed {seed}: {name} {violation:?}\n{scenario}");
             match tried.broken.iter_mut().find(|(known, ..)| *known == name) {
                 Some((.., runs)) => *runs += 1,
                 None => tried.broken.push((name, seed, 1)),

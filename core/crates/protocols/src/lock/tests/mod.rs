@@ -23,7 +23,7 @@ fn catalogue(name: &str) -> &'static str {
 fn event_lines(run: &Run, names: &[&str]) -> Vec<String> {
     let world = run.world();
     let name = |node: crate::process::NodeId| {
-        world.kernel.nodes.get(node.index()).map_or_default(|it| it.name.to_string())
+        world.kernel.nodes.get(node.index()).map_or_default(|it| format!("{}", it.name))
     };
     let line = |event: &crate::world::TraceEvent| match event.what {
         TraceEventKind::Mark => {
