@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 /// `Actor` and `Process`.
 const INPUTS: [(&str, &[&str]); 4] = [
     ("request", &["on_request"]),
-    ("order", &["on_command", "on_order"]),
+    ("order", &["on_command"]),
     ("boot", &["boot"]),
     ("disk", &["on_synced", "on_disk"]),
 ];
