@@ -165,7 +165,7 @@ fn call(words: &str, file: &str) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_happens-before"));
     command.args(words.replace("FILE", name).split(' ')).current_dir(&folder);
     let output = command.output().unwrap();
-    let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    let text = String::from_utf8_lossy_owned([output.stdout, output.stderr].concat());
     (output.status.code().unwrap(), text)
 }
 

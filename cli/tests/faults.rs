@@ -44,7 +44,7 @@ fn failure(arguments: &str, codes: &str, pattern: &str) -> Option<String> {
     let words: Vec<&str> = arguments.split(' ').collect();
     command.args(&words).current_dir(working_folder(&words));
     let result = command.output().expect("the command starts");
-    let output = String::from_utf8_lossy(&[result.stdout, result.stderr].concat()).into_owned();
+    let output = String::from_utf8_lossy_owned([result.stdout, result.stderr].concat());
     let code = result.status.code().map(|code| code.to_string());
     let why = if !codes.split('|').any(|allowed| Some(allowed) == code.as_deref()) {
         format!("{}, expected {codes}", result.status)

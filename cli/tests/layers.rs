@@ -33,7 +33,7 @@ fn modules_in(path: &Path, module: &str) -> BTreeMap<Module, String> {
 fn paths_in(module: &str, source: &str) -> Vec<String> {
     let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
     let lines: Vec<&str> = code.lines().filter(|it| !it.trim().starts_with("//")).collect();
-    let parent = module.rsplit_once("::").map_or("", |it| it.0);
+    let parent = module.rsplit_once("::").map_or_default(|it| it.0);
     let code = lines.join("\n").replace("super::", &format!("crate::{parent}::"));
     let is_in_path = |it: char| it.is_alphanumeric() || it == '_' || it == ':';
     let paths = code.split("crate::").skip(1).flat_map(|rest| {

@@ -84,7 +84,7 @@ pub fn resume_panic(location: Option<String>, message: Option<&str>) -> ! {
 
 fn describe(location: Option<String>, message: Option<&str>) {
     let message = message.unwrap_or("without a message");
-    let location = location.map_or(String::new(), |at| format!(" at {at}"));
+    let location = location.map_or_default(|at| format!(" at {at}"));
     let description = format!("it panicked{location}: {message}");
     LOCATIONS.with_borrow_mut(|locations| locations.insert(description.clone(), location));
     LAST_PANIC.set(description);

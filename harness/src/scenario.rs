@@ -34,7 +34,7 @@ impl<P: Protocol> Harness<P> {
         let every_us = self.operations_every_us.filter(|_| self.scenario.is_none());
         let loaded_us = self.settling_us().filter(|_| self.liveness.under_load).unwrap_or(0);
         let count =
-            every_us.map_or(0, |every_us| (crate::micros(self.lasting) + loaded_us) / every_us);
+            every_us.map_or_default(|every_us| (crate::micros(self.lasting) + loaded_us) / every_us);
         if count <= OPERATIONS_MAX {
             return Ok(());
         }

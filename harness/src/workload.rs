@@ -132,7 +132,7 @@ fn operations(declaration: &Declaration) -> String {
     }
     let call = |operation: &Operation| {
         let is_key = |argument: &Argument| *argument == Argument::Key;
-        let needed = operation.arguments.iter().rposition(is_key).map_or(0, |index| index + 1);
+        let needed = operation.arguments.iter().rposition(is_key).map_or_default(|index| index + 1);
         let (needed, optional) = operation.arguments.split_at(needed);
         let mut keys = ["x", "y", "z"].iter().cycle();
         let mut call = operation.name.to_string();

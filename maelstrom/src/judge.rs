@@ -196,7 +196,7 @@ impl Invariants {
     /// What a check that applies and is not [undecided](Check::undecided) has examined.
     pub fn judgement(&self, check: u8) -> Judgement {
         if check == check::BEHAVIOUR {
-            let setup_replies = self.generator.as_ref().map_or(0, Generator::ready_nodes);
+            let setup_replies = self.generator.as_ref().map_or_default(Generator::ready_nodes);
             return Judgement::of(self.sent + setup_replies, "message", "messages");
         }
         let unfinished = || Judgement::TooEarly("the clients have not finished".to_string());
@@ -244,7 +244,7 @@ impl Invariants {
         let lines = &config.program_lines;
         let line = mistake.line.and_then(|line| lines.get((line as usize).checked_sub(1)?));
         let own = mistake.line.filter(|_| line.is_some());
-        let place = own.map_or(String::new(), |line| format!("At line {line}, "));
+        let place = own.map_or_default(|line| format!("At line {line}, "));
         let what = mistake.what.trim_end_matches('.');
         let callers = match listed(mistake.callers.iter().map(u32::to_string)) {
             _ if own.is_none() || mistake.callers.is_empty() => String::new(),
@@ -254,7 +254,7 @@ impl Invariants {
             all => format!(" That code was called from lines {all}, innermost first."),
         };
         let statement = format!("{place}{} {what}.{callers}", config.name(node));
-        let index = line.map_or(0, |line| u64::from(*line));
+        let index = line.map_or_default(|line| u64::from(*line));
         let finding = Finding::new(check::BEHAVIOUR, node, statement).index(index);
         let Some(log) = self.logs.get(&node).filter(|log| !log.is_empty()) else { return finding };
         let quoted: Vec<String> = log.iter().map(|line| format!("“{line}”")).collect();

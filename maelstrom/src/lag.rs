@@ -50,7 +50,7 @@ impl Lag {
 
     fn before(&self, time_us: u64) -> u64 {
         let begun = &self.0[..self.0.partition_point(|period| period.from_us < time_us)];
-        begun.last().map_or(0, |last| last.earlier_us + last.to_us.min(time_us) - last.from_us)
+        begun.last().map_or_default(|last| last.earlier_us + last.to_us.min(time_us) - last.from_us)
     }
 }
 

@@ -135,7 +135,7 @@ pub fn warning(world: &World) -> Option<String> {
 
 /// What a pass of the scenario's challenge does not show, such as that its run is a short one.
 pub fn caveats(world: &World) -> Vec<String> {
-    judge_of(world).and_then(|judge| judge.config.as_deref()).map_or(Vec::new(), task::caveats)
+    judge_of(world).and_then(|judge| judge.config.as_deref()).map_or_default(task::caveats)
 }
 
 /// Where the first node to fail was in its program, as the program's own lines, from the innermost
@@ -171,7 +171,7 @@ pub fn operation_errors(world: &World) -> impl Iterator<Item = Option<&Operation
 /// The kinds of error that operations have ended with, the most frequent first. Each has its count
 /// and its first example.
 pub fn common_errors(world: &World) -> Vec<(u64, &OperationError)> {
-    judge_of(world).map_or(Vec::new(), |judge| errors::by_frequency(judge.history.iter()))
+    judge_of(world).map_or_default(|judge| errors::by_frequency(judge.history.iter()))
 }
 
 /// What became of the values of broadcast or g-set, once the clients have finished.

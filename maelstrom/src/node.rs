@@ -401,7 +401,7 @@ impl Node {
     fn send(&mut self, src: NodeId, dest: NodeId, body: &Rc<Body>, cx: &mut Cx) {
         let mut message = Message::new(src, body.clone(), self.config.is_client(dest));
         if dest.0 < self.config.nodes {
-            message.term = self.reports.state.as_ref().map_or(0, |state| state.term);
+            message.term = self.reports.state.as_ref().map_or_default(|state| state.term);
             message.sent_us = cx.true_time_us();
             message.route = self.loops.send(cx.id(), body);
             self.reports.sent.extend(self.config.is_lab.then(|| (dest, message.clone())));

@@ -54,7 +54,7 @@ impl SetResults {
         reads.sort_by_key(|(line, _)| line.called_us);
 
         let latencies_us = stable_latencies(&reads, &known_us);
-        let last_read_us = reads.last().map_or(0, |(line, _)| line.called_us);
+        let last_read_us = reads.last().map_or_default(|(line, _)| line.called_us);
         let has_vanished = |value: &i64| {
             !latencies_us.contains_key(value)
                 && known_us.get(value).is_some_and(|us| *us < last_read_us)
@@ -81,7 +81,7 @@ impl SetResults {
 /// The stable latency of each value that the last read found, rounded down to milliseconds. It goes
 /// backwards through the reads, and drops each value at the first one that lacks it.
 fn stable_latencies(reads: &[(&Line, &str)], known_us: &BTreeMap<i64, u64>) -> BTreeMap<i64, u64> {
-    let mut present = reads.last().map_or(Vec::new(), |(_, result)| values_of(result));
+    let mut present = reads.last().map_or_default(|(_, result)| values_of(result));
     let mut latencies_us: BTreeMap<i64, u64> = present.iter().map(|value| (*value, 0)).collect();
     for (read, result) in reads.iter().rev() {
         let values = values_of(result);

@@ -74,7 +74,7 @@ impl Stalls {
             let has_stopped = count >= FAILURES_MIN
                 && last_us - first_us >= SPAN_MIN_US
                 && by_node.values().all(|it| it.len() >= FAILURES_AT_NODE_MIN);
-            let place = node.map_or(String::new(), |it| format!(" at {}", config.name(it)));
+            let place = node.map_or_default(|it| format!(" at {}", config.name(it)));
             has_stopped.then(|| {
                 format!(
                     "no {kind} request succeeded{place} from {} to the end, although {count} were made \

@@ -162,7 +162,7 @@ impl Tape {
         if SLICE.get() == Slice::Interrupted {
             return None;
         }
-        let key = (before.map_or(0, |step| step.id), hash(&input));
+        let key = (before.map_or_default(|step| step.id), hash(&input));
         if let Some(step) = self.steps.borrow().get(&key).filter(|step| step.input == input) {
             return Some((step.clone(), 0));
         }
@@ -242,7 +242,7 @@ impl Tape {
             Input::Timer => ("timer", true.into()),
             Input::Synced(records) => ("synced", (*records).into()),
         };
-        let error = disk_error.map_or(String::new(), |it| format!(r#","diskError":{}"#, json!(it)));
+        let error = disk_error.map_or_default(|it| format!(r#","diskError":{}"#, json!(it)));
         format!(r#"{{"monotonicUs":{monotonic_us},"wallUs":{wall_us},"{name}":{value}{error}}}"#)
     }
 }

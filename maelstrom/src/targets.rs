@@ -151,7 +151,7 @@ impl Test<'_> {
             ("median", latency.median_us, targets.median_latency_us, self.late_share() > 0.05),
             ("highest", latency.max_us, targets.max_latency_us, true),
         ];
-        let reads = self.summary.by_type.get("read").map_or(0, |counts| counts.ok);
+        let reads = self.summary.by_type.get("read").map_or_default(|counts| counts.ok);
         let mut verdict = Judgement::of(reads, "read", "reads");
         for (which, us, limit_us, is_affected) in figures {
             if limit_us == 0 || us < limit_us {

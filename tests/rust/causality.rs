@@ -1,6 +1,7 @@
 //! Compares timestamps and causal relations, on random runs of every protocol, with the definition
 //! of happened-before as the transitive closure of program order and messages.
 
+use std::assert_matches;
 use crate::test_seeds::random_seeds;
 use happens_before::catalogue::CATALOGUE;
 use happens_before::draw::{Purpose, below, draw};
@@ -318,7 +319,7 @@ fn a_hundred_thousand_events_are_stamped() {
     assert!(events >= 100_000);
     assert_eq!(run.stamps().known(), events);
     let last = (0..events as u32).rev().find(|&event| run.stamps().has(event)).expect("one");
-    assert!(matches!(run.relation(0, last), Some(Relation::Before(_))));
+    assert_matches!(run.relation(0, last), Some(Relation::Before(_)));
 }
 
 #[test]

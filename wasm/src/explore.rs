@@ -101,6 +101,6 @@ impl Explorer {
     /// The name of the violated check.
     #[must_use]
     pub fn check(&self) -> String {
-        self.shrink.as_ref().map_or_else(String::new, |shrink| shrink.check().to_string())
+        self.shrink.as_ref().map_or_default(|shrink| shrink.check().to_string())
     }
 }

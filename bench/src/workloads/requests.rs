@@ -18,7 +18,7 @@ const SHOP: &str = include_str!("../../../core/crates/protocols/src/system/tests
 
 /// Counts the successful requests, and asserts that none has failed.
 fn done(world: &World) -> Done {
-    let total = |measure| world.members.meter().map_or(0, |meter| meter.total(measure));
+    let total = |measure| world.members.meter().map_or_default(|meter| meter.total(measure));
     assert!(world.violations().is_empty() && total(Measure::Errors) == 0);
     Done { count: total(Measure::Goodput), digest: world.kernel.digest_value() }
 }

@@ -259,7 +259,7 @@ impl Shrink {
     /// The plain name of the violated check. It is empty if the failure is not a check's.
     pub fn check(&self) -> &'static str {
         let checks = self.protocol.declaration.checks;
-        self.failure.check().map_or("", |check| checks[usize::from(check)].plain)
+        self.failure.check().map_or_default(|check| checks[usize::from(check)].plain)
     }
 
     /// The line that fails, if the shrinker was made by [`of_line`](Shrink::of_line).

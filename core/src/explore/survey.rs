@@ -227,7 +227,7 @@ pub fn system_text(
 ) -> Result<String, Vec<Diagnostic>> {
     let mut scenario = base_scenario(protocol, settings, seed)?;
     let declared = DECLARATIONS.iter().find(|it| it.name == protocol);
-    let clients = declared.map_or(Vec::new(), |it| scenario.client_names(it));
+    let clients = declared.map_or_default(|it| scenario.client_names(it));
     let is_crash_stop = system.failures == "crash-stop";
     // A synchronous system also meets the protocol's assumptions about wall clocks.
     let needs_steady_clocks = system.timing == "synchronous" && relies_on_wall_clocks(protocol);

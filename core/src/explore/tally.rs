@@ -106,7 +106,7 @@ impl Tally {
     /// How often something happened.
     pub fn times(&self, heading: &'static str, name: &str) -> u64 {
         let row = self.rows.get(heading).and_then(|rows| rows.get(name));
-        row.map_or(0, |count| count.times)
+        row.map_or_default(|count| count.times)
     }
 
     /// Each check's plain name, with its verdicts.

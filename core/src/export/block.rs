@@ -344,6 +344,7 @@ pub fn share_fragment(text: &str, at_us: u64) -> String {
 
 #[cfg(test)]
 mod tests {
+    use core::assert_matches;
     use super::*;
 
     const SCENARIO: &str =
@@ -396,6 +397,6 @@ mod tests {
         assert!(message("speed=0").contains("from 0.1 to 20"));
         assert!(message("speed=1e1").contains("from 0.1 to 20"));
         assert!(message("loop=yes").contains("no value"));
-        assert!(matches!(block("protocol rift", "", ""), Err(BlockError::Text(_))));
+        assert_matches!(block("protocol rift", "", ""), Err(BlockError::Text(_)));
     }
 }

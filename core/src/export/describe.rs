@@ -114,7 +114,7 @@ fn node_state(run: &Run, node: &NodeView) -> String {
 fn unlabelled_state(run: &Run, node: &NodeView) -> &'static str {
     let index = run.names().iter().position(|name| *name == node.name);
     let status = index.and_then(|index| run.world().members.status(NodeId(index as u16)));
-    run.declaration().states[status.map_or(0, |status| usize::from(status.state))].name
+    run.declaration().states[status.map_or_default(|status| usize::from(status.state))].name
 }
 
 fn client_state(node: &NodeView) -> String {

@@ -144,7 +144,7 @@ fn operation_fields(operation: &OperationData, answer: &str, kind: TraceEventKin
         TraceEventKind::Answer => "ok",
         _ => "info",
     };
-    let key = key.as_ref().map_or(String::new(), |key| format!(", :key {}", quoted(key)));
+    let key = key.as_ref().map_or_default(|key| format!(", :key {}", quoted(key)));
     format!(":type :{outcome}, :f :{}{key}, :value {value}", operation.kind.name())
 }
 

@@ -117,6 +117,6 @@ fn steps(nodes: usize, events: &[TraceEvent]) -> Vec<Step> {
 /// An event's description, without its own node's name in front.
 fn describe_event(run: &Run, host: &str, id: u32) -> String {
     let description = words_of(run, id);
-    let rest = description.strip_prefix(host).unwrap_or(&description);
+    let rest = description.trim_prefix(host);
     String::from(rest.trim_start_matches([':', ' ']))
 }

@@ -62,7 +62,7 @@ impl Recorded {
             self.points.iter().find(|it| (it.line, it.event) == (caption.line, caption.event))
         });
         let point = point.filter(|point| self.now_us < point.until);
-        diagram.highlights = point.map_or_else(Vec::new, |point| point.names.clone());
+        diagram.highlights = point.map_or_default(|point| point.names.clone());
     }
 
     fn apply_next(&mut self) -> bool {

@@ -205,7 +205,7 @@ impl Recorded {
             |it: &&TraceEvent| matches!(it.what, TraceEventKind::Receive | TraceEventKind::Lost);
         let event = self.events.get(event as usize).filter(is_arrival).map_or(event, |it| it.cause);
         let found = self.event_texts.binary_search_by_key(&event, |(id, _)| *id);
-        found.map_or("", |index| self.event_texts[index].1.as_str())
+        found.map_or_default(|index| self.event_texts[index].1.as_str())
     }
 
     /// A one-line description of an event. It is empty if there is no such event.

@@ -315,11 +315,11 @@ fn node_change<'a>(was: &NodeView, is: &NodeView, name: &'a str) -> NodeChange<'
     }
     if was.timer != is.timer {
         change.timer =
-            Some(is.timer.map_or(Vec::new(), |timer| alloc::vec![timer.since_us, timer.due_us]));
+            Some(is.timer.map_or_default(|timer| alloc::vec![timer.since_us, timer.due_us]));
     }
     if was.votes != is.votes {
         let numbers = |votes: crate::view::Votes| alloc::vec![votes.have, votes.need, votes.of];
-        change.votes = Some(is.votes.map_or(Vec::new(), numbers));
+        change.votes = Some(is.votes.map_or_default(numbers));
     }
     // Cells are compared by log index, because the view of a long log follows its end.
     let discarded = is.first.checked_sub(was.first).map(|discarded| discarded as usize);

@@ -228,7 +228,7 @@ impl<N: Node> Io<N> {
         from: NodeId,
         segment: &Segment<N::Message>,
     ) -> Vec<Event<N::Message>> {
-        self.connections.as_mut().map_or(Vec::new(), |it| it.receive(from, segment, self.now_us))
+        self.connections.as_mut().map_or_default(|it| it.receive(from, segment, self.now_us))
     }
 
     /// Keeps the connections alive, and returns the peers of those that have broken.

@@ -82,8 +82,8 @@ impl<'a> Watch<'a> {
         Watch {
             watched: properties.iter().map(watched).collect(),
             changes: Changes::new(world),
-            disturbed_us: world.plan().at.last().map_or(0, |line| line.time_us),
-            fault_us: last_fault.map_or(0, |line| line.time_us),
+            disturbed_us: world.plan().at.last().map_or_default(|line| line.time_us),
+            fault_us: last_fault.map_or_default(|line| line.time_us),
             load_us: 0,
             liveness,
             has_server_down: false,

@@ -4,7 +4,6 @@ use crate::store::{Node, Store};
 use happens_before_test::Harness;
 use happens_before_test::happens_before::kit::*;
 use happens_before_test::happens_before::machine::{Command, KeyValue};
-use happens_before_test::happens_before::run::Run;
 
 config! {
     #[allow(dead_code, reason = "only its table is used")]
@@ -43,8 +42,7 @@ fn the_harness_accepts_declared_names_and_units() {
 }
 
 #[test]
+#[should_panic(expected = "a plain number")]
 fn a_unit_is_not_guessed_from_the_description() {
-    const KNOWN: &[Registered] = &[Registered::of::<Named>()];
-    let errors = Run::among("protocol named\nset tries 50%", KNOWN).err().unwrap();
-    assert!(errors[0].message.contains("a plain number"), "{errors:?}");
+    Harness::<Named>::new("tries").nodes(1..=1).line("set tries 50%").run();
 }

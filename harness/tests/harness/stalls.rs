@@ -1,5 +1,6 @@
 //! A missed deadline says what is stuck, and whether more time would do.
 
+use std::assert_matches;
 use happens_before_test::{Cluster, Failure, Harness, Io, Node, NodeId};
 use std::time::Duration;
 
@@ -99,7 +100,7 @@ fn rows(failure: &Failure, heading: &str) -> Vec<String> {
 fn a_stall_shows_the_message_that_was_never_sent_again_and_the_states() {
     let failure = failure(joins("lost", 2, LOST));
     let lost = rows(&failure, "Lost, and never sent again:");
-    assert!(matches!(&lost[..], [only] if only.ends_with("n2 -> n1 Register")), "{failure}");
+    assert_matches!(&lost[..], [only] if only.ends_with("n2 -> n1 Register"), "{failure}");
     let state = "n1, n2 is_registered=false next_part=0 operations=0";
     assert_eq!(rows(&failure, "State at the deadline:"), [state], "{failure}");
     assert!(failure.statement.ends_with("It is still false after 20 s."), "{failure}");

@@ -422,7 +422,7 @@ impl Director {
     /// All nodes, with the followers from a random one onwards.
     fn leader_first(&mut self, kernel: &Kernel) -> Vec<NodeId> {
         let mut nodes: Vec<NodeId> = (0..kernel.servers).map(NodeId).collect();
-        nodes.swap(0, self.observer.leader.map_or(0, NodeId::index));
+        nodes.swap(0, self.observer.leader.map_or_default(NodeId::index));
         let turn = self.rng(kernel).between(0, kernel.servers.saturating_sub(2).into());
         nodes[1..].rotate_left(turn as usize);
         nodes

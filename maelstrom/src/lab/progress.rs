@@ -91,7 +91,7 @@ impl Demand {
         let wanted = match self.failures.last() {
             Some(last) if now_us < last.time_us + RETRY_US => return Err(last.time_us + RETRY_US),
             Some(last) => last.entry.node.0 + 1,
-            None => leader.map_or(0, |it| it.0),
+            None => leader.map_or_default(|it| it.0),
         };
         let next = self.nodes.iter().find(|it| it.0 >= wanted).or(self.nodes.first());
         next.copied().ok_or((now_us / RETRY_US + 1) * RETRY_US)

@@ -16,7 +16,7 @@ pub fn lost_term(
     config: &Config,
 ) -> Checked {
     let (name, old) = (config.name(node), before.term);
-    let new = safety.state(node).map_or(0, |it| it.term);
+    let new = safety.state(node).map_or_default(|it| it.term);
     // A pre-candidate may have reported the term that it hoped for.
     if !has_restarted && before.role != Role::Candidate {
         let statement = format!("{name} went back from term {old} to term {new}.");

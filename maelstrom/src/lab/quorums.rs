@@ -292,7 +292,7 @@ impl Quorums {
         let arrival = self.arrivals.get(&(node, term));
         let campaign =
             arrival.filter(|it| peers(node, config).all(|peer| it.asked.contains(&peer)));
-        let since_us = campaign.filter(|_| self.laggard.is_none()).map_or(0, |it| it.at_us);
+        let since_us = campaign.filter(|_| self.laggard.is_none()).map_or_default(|it| it.at_us);
         let heard = peers(node, config).filter(|it| self.has_heard(node, *it, since_us));
         !config.is_real() && !is_majority(1 + heard.count(), config)
     }

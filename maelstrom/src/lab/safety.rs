@@ -260,7 +260,7 @@ impl Safety {
         let (Some(entry), Some(all)) = (state.entry(index), self.known.get_mut(index - 1)) else {
             return Ok(());
         };
-        let previous_term = state.entry(index - 1).map_or(0, |it| it.term);
+        let previous_term = state.entry(index - 1).map_or_default(|it| it.term);
         // A leader that wins its term again after a crash may replace an entry that only it had, and lost.
         all.retain(|it| {
             let is_lost = it.holders.len() == 1 && it.forgotten_by.contains(&node);

@@ -1,5 +1,6 @@
 //! Programs in a sandbox: verdicts, diagnoses, rewinding and shrinking.
 
+use std::assert_matches;
 use super::fake::{run, sandbox};
 use super::{scenario, violations};
 use crate::{PROTOCOLS, summary};
@@ -212,7 +213,7 @@ fn the_picture_of_an_invalid_result_leads_with_its_operations() {
     sandbox();
     let mut run = run(&scenario("unique-ids", 3, "", "wrong"));
     run.seek(1_000_000);
-    assert!(matches!(run.diagram().panels[0], Panel::Lanes(_)));
+    assert_matches!(run.diagram().panels[0], Panel::Lanes(_));
     run.finish();
     let diagram = run.diagram();
     let Panel::Table(table) = &diagram.panels[0] else { panic!("the history still leads") };

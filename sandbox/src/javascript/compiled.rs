@@ -60,7 +60,7 @@ fn answer(
 ) -> Result<(), Error> {
     let host = caller.data().host.clone();
     let exports = caller.data().exports.clone().ok_or_else(|| Error::msg("called too early"))?;
-    let word = |index| arguments.get(index).and_then(Val::i32).map_or(0, i32::cast_unsigned);
+    let word = |index| arguments.get(index).and_then(Val::i32).map_or_default(i32::cast_unsigned);
     let mut instance = Running { store: RefCell::new(caller), exports };
     let result = host.answer(&mut instance, import, std::array::from_fn(word));
     results.fill(Val::I32(result.map_err(|Trap| Error::msg("stopped"))?.cast_signed()));

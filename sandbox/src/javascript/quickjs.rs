@@ -160,14 +160,14 @@ impl QuickJs<'_> {
         if length <= bytes_max {
             return Ok(text);
         }
-        Ok(format!("{}…", text.strip_suffix(char::REPLACEMENT_CHARACTER).unwrap_or(&text)))
+        Ok(format!("{}…", text.trim_suffix(char::REPLACEMENT_CHARACTER)))
     }
 
     /// The first four words of an array in the memory, padded with zeros.
     pub fn words(&self, address: u32, count: u32) -> Result<[u32; 4], Trap> {
         let bytes = self.0.read(address, 4 * count.min(4) as usize)?;
         let (words, _) = bytes.as_chunks();
-        Ok(std::array::from_fn(|index| words.get(index).map_or(0, |it| u32::from_le_bytes(*it))))
+        Ok(std::array::from_fn(|index| words.get(index).map_or_default(|it| u32::from_le_bytes(*it))))
     }
 
     pub fn free(&mut self, values: &[Value]) -> Result<(), Halt> {

@@ -1,6 +1,7 @@
 //! Compiled code gives the interpreter's output in every step, including the work that it counts.
 //! These tests need the feature `jit` and Go, so only `npm run test:all -- jit` runs them.
 
+use std::assert_matches;
 use crate::programs;
 use crate::support::Node;
 use happens_before::run::Run;
@@ -173,7 +174,7 @@ fn a_raft_in_javascript_plays_each_stage_the_same() {
     set_sandbox(sandbox_with(Compiled).unwrap());
     let code: String = RAFT_IN_JAVASCRIPT.lines().flat_map(|line| ["| ", line, "\n"]).collect();
     let mut run = Run::among(&format!("{}\n{code}", STAGES[0].scenario(1)), PROTOCOLS).unwrap();
-    assert!(matches!(lab::judge(&mut run), lab::Verdict::Passed));
+    assert_matches!(lab::judge(&mut run), lab::Verdict::Passed);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Go programs. These tests need Go, so only `npm run test:all -- go` runs them.
 
+use std::assert_matches;
 use crate::support::{Node, assert_stopped, load, probe, start, violation};
 use happens_before_maelstrom::lab::{self, STAGES, Stage, Verdict};
 use happens_before_maelstrom::{Nemesis, Options, Workload};
@@ -87,7 +88,7 @@ fn raft_passes_every_stage_of_the_lab() {
 #[ignore = "needs Go"]
 fn raft_without_fsync_fails_the_last_stage() {
     let failure = first_failure("raft no-fsync", Stage::named("raft-5").unwrap());
-    assert!(matches!(failure, Some((_, Verdict::Failed(_)))), "{failure:?}");
+    assert_matches!(failure, Some((_, Verdict::Failed(_))), "{failure:?}");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The Raft lab's reports, checks and picture. `tests/node/raft-stages.test.ts` tests its stages.
 
+use std::assert_matches;
 use happens_before::check::Judgement;
 use happens_before::recorded::record;
 use happens_before::run::Run;
@@ -48,7 +49,7 @@ fn assert_fails(mut run: Run, check: &str, words: &str) {
 #[track_caller]
 fn assert_passes(run: &mut Run) {
     let verdict = lab::judge(run);
-    assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
+    assert_matches!(verdict, Verdict::Passed, "{verdict:?}");
 }
 
 #[test]
@@ -92,8 +93,7 @@ fn a_rule_is_judged_when_it_is_broken() {
 fn assert_votes_not_judged(mut run: Run, words: &str) {
     assert_passes(&mut run);
     let judgement = run.world().last_judgement(VOTES);
-    assert!(
-        matches!(&judgement, Judgement::NotJudged(why) if why.contains(words)),
+    assert_matches!(&judgement, Judgement::NotJudged(why) if why.contains(words),
         "{judgement:?}"
     );
 }
@@ -237,7 +237,7 @@ fn only_the_first_stage_needs_a_program_that_works_alone() {
     assert!(scenario.contains("nodes 1\n"), "{scenario}");
     let mut run = run(&scenario, &program);
     assert_passes(&mut run);
-    assert!(matches!(run.world().last_judgement(1), Judgement::NotJudged(_)));
+    assert_matches!(run.world().last_judgement(1), Judgement::NotJudged(_));
 }
 
 #[test]
@@ -285,7 +285,7 @@ fn reports_are_judged_drawn_and_recorded() {
     let mut run = run(&STAGES[2].scenario(1), REFERENCE);
     assert_passes(&mut run);
     for check in REPORTED {
-        assert!(matches!(run.world().last_judgement(check), Judgement::Holds(_)), "{check}");
+        assert_matches!(run.world().last_judgement(check), Judgement::Holds(_), "{check}");
     }
     let (stage, end_us, digest) = (run.stage(), run.time_us(), run.digest());
     assert_eq!(stage.nodes.iter().filter(|node| node.role == "leader").count(), 1);
@@ -331,7 +331,7 @@ fn a_program_must_do_the_work() {
 #[cfg_attr(not(has_quickjs), ignore = "needs QuickJS: npm run build:quickjs")]
 fn a_cluster_without_a_majority_is_not_blamed() {
     let verdict = lab::judge(&mut run(&format!("{THREE_NODES}\nat 100ms crash n0 n1"), REFERENCE));
-    assert!(matches!(verdict, Verdict::Unknown(_)), "{verdict:?}");
+    assert_matches!(verdict, Verdict::Unknown(_), "{verdict:?}");
 }
 
 #[test]

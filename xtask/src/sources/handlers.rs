@@ -175,7 +175,7 @@ impl CallGraph<'_> {
         let branches: Vec<&Branch> = self.functions[at].branches.iter().filter(names_it).collect();
         let mut found = Vec::new();
         for branch in &branches {
-            let called = branch.only_call.as_ref().map_or(Vec::new(), |call| self.called(at, call));
+            let called = branch.only_call.as_ref().map_or_default(|call| self.called(at, call));
             if called.is_empty() {
                 found.push((at, branch.line));
             }

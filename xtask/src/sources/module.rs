@@ -242,7 +242,7 @@ impl Reader<'_> {
 
     fn implementation(&mut self, of: &syn::ItemImpl) -> syn::Result<()> {
         let name = type_name(&of.self_ty);
-        let of_trait = of.trait_.as_ref().map_or(String::new(), |(path, _)| last_name(path));
+        let of_trait = of.trait_.as_ref().map_or_default(|(path, _)| last_name(path));
         for item in &of.items {
             match item {
                 syn::ImplItem::Fn(function) => {
@@ -400,7 +400,7 @@ fn function(call: &syn::ExprCall) -> Option<Call> {
     let syn::Expr::Path(path) = &*call.func else { return None };
     let name = path.path.segments.last()?.ident.to_string();
     let before = path.path.segments.iter().rev().nth(1);
-    let receiver = before.map_or(String::new(), |part| part.ident.to_string());
+    let receiver = before.map_or_default(|part| part.ident.to_string());
     Some(Call { receiver, name })
 }
 

@@ -177,7 +177,7 @@ impl<T> Batch<T> {
 
     /// The number of items.
     pub fn len(&self) -> usize {
-        let first = self.first.as_ref().map_or(0, Stretch::count);
+        let first = self.first.as_ref().map_or_default(Stretch::count);
         self.more().iter().fold(first, |len, stretch| len + stretch.count())
     }
 

@@ -95,7 +95,7 @@ fn read(folder: &Path, file: &Path) -> Result<Scenario, Box<dyn Error>> {
         value.ok_or_else(|| format!("the header has no line `# {key}:`"))
     };
     let position = values.get("position").map_or(Ok(u32::MAX), |number| number.parse());
-    let title = text.lines().find_map(|line| line.strip_prefix("scenario \"")?.strip_suffix('"'));
+    let title = text.lines().find_map(|line| line.strip_circumfix("scenario \"", '"'));
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     Ok(Scenario {
         folder: stem(folder),

@@ -85,7 +85,7 @@ fn of_server(
     let size = if layout.detail == Detail::Full { 14.0 } else { 12.0 };
     // A role is written bolder than the rest.
     let widths = lines.iter().map(|words| place::width(words, size + 1.0));
-    let width = widths.fold(votes.map_or(0.0, votes_width), f64::max);
+    let width = widths.fold(votes.map_or_default(votes_width), f64::max);
     let height = LINE * (lines.len() + usize::from(votes.is_some())) as f64;
     let placed = place::beside(layout, barriers, taken, i, outer, (width, height));
     Some(Label { lines, role, votes, size, placed })
@@ -110,7 +110,7 @@ fn in_slot(
     // A role is written bolder than the rest, so widths are estimated at one size more.
     let lines: Vec<String> = lines.iter().map(|line| place::elided(line, 13.0, room)).collect();
     let widths = lines.iter().map(|line| place::width(line, 13.0));
-    let half = widths.fold(votes.map_or(0.0, votes_width), f64::max) / 2.0;
+    let half = widths.fold(votes.map_or_default(votes_width), f64::max) / 2.0;
     let height = LINE * (lines.len() + usize::from(votes.is_some())) as f64;
     let start = if above > below { top + above - height } else { bottom - below };
     let area = [x - half, start, x + half, start + height];

@@ -68,7 +68,7 @@ impl Stage<'_> {
                 (Size { width, height: ring.height.max(rack.height) + BELOW }, (588.0, 0.0))
             }
             Shape::Phone => {
-                let legend = legend.as_ref().map_or(0.0, |(_, size)| size.height + BELOW);
+                let legend = legend.as_ref().map_or_default(|(_, size)| size.height + BELOW);
                 (Size { width: ring.width, height: below + legend + BELOW }, (0.0, ring.height))
             }
         };

@@ -293,7 +293,7 @@ fn declaration() -> Declaration {
 #[test]
 fn the_legend_lists_each_symbol_once() {
     let groups = Stage::new(&stage(3, 0), &declaration(), None, Shape::Wide).groups();
-    let key = groups.iter().find(|g| g.key == "key").map_or("", |g| g.svg.as_str());
+    let key = groups.iter().find(|g| g.key == "key").map_or_default(|g| g.svg.as_str());
     assert_eq!(key.matches("entry").count(), 1);
     assert!(key.contains(">entry / snapshot<"), "{key}");
     assert_eq!(key.matches(">vote?<").count(), 1);

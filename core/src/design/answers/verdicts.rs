@@ -96,7 +96,7 @@ pub(super) fn of(run: &Run, is_complete: bool) -> Vec<GoalVerdict> {
 
 /// What reports call the goal in this line.
 pub(super) fn name_of(line: &str) -> &str {
-    line.strip_prefix("expect ").unwrap_or(line)
+    line.trim_prefix("expect ")
 }
 
 /// The goals with this status.

@@ -17,7 +17,7 @@ pub(super) fn is_expectation(line: &Line) -> bool {
 /// The data check that a property names, as an index into the protocol's checks.
 pub(super) fn check_in(property: &[&str]) -> Option<usize> {
     let declaration = DECLARATIONS.iter().find(|it| it.name == PROTOCOL)?;
-    let words = property.strip_prefix(&["violated"]).unwrap_or(property);
+    let words = property.trim_prefix(&["violated"]);
     let is_end =
         |&end: &usize| matches!(words.get(end), None | Some(&("at" | "by" | "within" | "after")));
     (1..=words.len())

@@ -47,7 +47,7 @@ impl Line {
 
     fn statement_range(&self) -> Range<usize> {
         let tokens = token_ranges(&self.source);
-        tokens.first().map_or(0, |it| it.start)..tokens.last().map_or(0, |it| it.end)
+        tokens.first().map_or_default(|it| it.start)..tokens.last().map_or_default(|it| it.end)
     }
 }
 
@@ -65,13 +65,13 @@ impl Lines {
         let line = |raw: &str| {
             let ending = ["\r\n", "\n"].into_iter().find(|it| raw.ends_with(it)).unwrap_or(usual);
             Line {
-                source: raw.strip_suffix(ending).unwrap_or(raw).into(),
+                source: raw.trim_suffix(ending).into(),
                 ending,
                 is_written: false,
             }
         };
         Lines {
-            all: text.strip_prefix(BOM).unwrap_or(text).split_inclusive('\n').map(line).collect(),
+            all: text.trim_prefix(BOM).split_inclusive('\n').map(line).collect(),
             has_bom: text.starts_with(BOM),
             has_final_ending: text.ends_with('\n'),
             ending: usual,

@@ -116,7 +116,7 @@ pub(super) fn differences(lines: &mut Lines, old: &Design, new: &Draft) {
             continue;
         }
         let earlier = keys.iter().zip(1..).filter(|(it, _)| **it < Some(key));
-        let index = earlier.max().map_or(0, |(_, next)| next);
+        let index = earlier.max().map_or_default(|(_, next)| next);
         lines.insert(index, statement);
         keys.insert(index, Some(key));
     }

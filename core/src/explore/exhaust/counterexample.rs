@@ -203,7 +203,7 @@ fn describe<P: Explored>(space: &StateSpace<P>, state: &State, transition: Trans
         }
         Transition::Timer { server, index } => {
             let timer = space.server_at(state, server).timers.get(usize::from(index));
-            let timer = timer.map_or(String::new(), |timer| format!("{timer:?}"));
+            let timer = timer.map_or_default(|timer| format!("{timer:?}"));
             format!("{}: the timer {timer} fires", name(server))
         }
         Transition::Sync { server } => format!("{}: a sync completes", name(server)),
@@ -218,7 +218,7 @@ fn describe<P: Explored>(space: &StateSpace<P>, state: &State, transition: Trans
         Transition::Boot { server } => format!("{} boots", name(server)),
         Transition::Request { server, number } => {
             let call = space.origin.calls.get(usize::from(number) - 1);
-            let call = call.map_or(String::new(), ToString::to_string);
+            let call = call.map_or_default(ToString::to_string);
             format!("a client's request arrives at {}: {call}", name(server))
         }
     }

@@ -357,7 +357,7 @@ fn without_chunk(
 pub(super) fn with_seed(scenario: &Scenario, seed: u64) -> Scenario {
     let mut other = scenario.clone();
     other.statements.retain(|statement| !matches!(statement.kind, Kind::Seed(_)));
-    let position = other.protocol_line().map_or(0, |(line, _)| line as usize);
+    let position = other.protocol_line().map_or_default(|(line, _)| line as usize);
     other.statements.insert(position, Statement::new(Kind::Seed(seed)));
     other
 }
@@ -518,7 +518,7 @@ fn shorter_gap(scenario: &Scenario, position: usize) -> Candidate {
     let lines = timed_lines(scenario);
     let nth = position / REMAINING_TENTHS.len();
     let Some(&(_, time_us)) = lines.get(nth) else { return Candidate::PassFinished };
-    let before_us = nth.checked_sub(1).map_or(0, |k| lines[k].1);
+    let before_us = nth.checked_sub(1).map_or_default(|k| lines[k].1);
     // Lines need not be in order of time.
     let gap_us = time_us.saturating_sub(before_us);
     let remaining_us = gap_us * REMAINING_TENTHS[position % REMAINING_TENTHS.len()] / 10;

@@ -111,7 +111,7 @@ impl Variation {
         let overlap = outages.percent(OVERLAP_PERCENT);
         let mut nemesis = Nemesis::new(scope, overlap, Sampler::of(seed, Stream::Faults), world);
         nemesis.finishes_outages = nemesis.scope.is_warm && outages.percent(FINISH_PERCENT);
-        nemesis.outage_notice_us = late_copies.as_ref().map_or(0, |it| it.window_us);
+        nemesis.outage_notice_us = late_copies.as_ref().map_or_default(|it| it.window_us);
         if !is_over {
             nemesis.set_conditions(&mut Sampler::of(pattern, Stream::Conditions), world);
         }

@@ -113,7 +113,7 @@ fn weight(schema: &Schema, part: &dyn Part) -> usize {
         Schema::List(_) => part.len(),
         Schema::Variants(variants) => {
             let index = part.number() as usize;
-            return part.child(index).map_or(0, |content| weight(variants[index].1, content));
+            return part.child(index).map_or_default(|content| weight(variants[index].1, content));
         }
         _ => 0,
     };

@@ -82,7 +82,7 @@ fn node_fault<V: Value>(value: &V) -> Read<NodeFault> {
     };
     let fault = fault.text().unwrap_or_default();
     // A fault that only a later version knows keeps its description.
-    let fault = FAULTS.iter().find(|known| known.word == fault).map_or("", |known| known.word);
+    let fault = FAULTS.iter().find(|known| known.word == fault).map_or_default(|known| known.word);
     Ok(NodeFault { fault, words: words.text().unwrap_or_default() })
 }
 
@@ -142,7 +142,7 @@ fn node_change<V: Value>(recorded: &mut Recorded, value: &V) -> Read<NodeChange>
         let discarded = first
             .checked_sub(*previous_first)
             .and_then(|discarded| usize::try_from(discarded).ok());
-        *count = discarded.map_or(0, |discarded| count.saturating_sub(discarded));
+        *count = discarded.map_or_default(|discarded| count.saturating_sub(discarded));
         *previous_first = first;
     }
     let cells = if has("cells") {

@@ -142,7 +142,7 @@ impl Run {
         let name = |id: NodeId| self.names[id.index()].clone();
         if let Some(leader) = self.selected(&Selector::Leader) {
             let has_two_leaders = self.selected(&Selector::OldLeader).is_some();
-            let epoch = self.world.members.status(leader).map_or(0, |face| face.epoch);
+            let epoch = self.world.members.status(leader).map_or_default(|face| face.epoch);
             // With two leaders, the epoch tells them apart, if the protocol has epochs.
             let word = self.leader_word().filter(|_| !has_two_leaders || self.counts_epochs());
             let Some(word) = word else {

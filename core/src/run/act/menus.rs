@@ -160,7 +160,7 @@ impl Run {
             return;
         }
         let Some(parsed) = self.allowed(&action) else { return };
-        let models = parsed.fault().map_or("", |fault| fault.models);
+        let models = parsed.fault().map_or_default(|fault| fault.models);
         let beyond = self.why_untolerated(&parsed, Some(self.now_us));
         menu.push(Choice { group, label, action, models, beyond });
     }

@@ -42,7 +42,7 @@ impl Run {
         }
         let latest = self.index.captions.shown(self.world.kernel.events, self.now_us).pop();
         let point = latest.and_then(|beat| self.point_of(&beat));
-        point.filter(|point| self.now_us < point.until).map_or_else(Vec::new, |point| point.names)
+        point.filter(|point| self.now_us < point.until).map_or_default(|point| point.names)
     }
 
     fn point_of(&self, beat: &Beat) -> Option<CaptionPoint> {

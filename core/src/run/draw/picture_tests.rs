@@ -1,5 +1,6 @@
 //! Tests of the comments with which a scenario describes its picture.
 
+use core::assert_matches;
 use crate::diagram::figure::{Figure, Part};
 use crate::diagram::{Diagram, Past};
 use crate::language::OperationCall;
@@ -127,7 +128,7 @@ fn mistakes_are_warnings_and_prose_is_not() {
         ("at 1ms say \"A\" # run: any # point: n1", "must come before"),
     ] {
         let warnings = raft(line).warnings();
-        assert!(matches!(&warnings[..], [(6, it)] if it.contains(why)), "{line}: {warnings:?}");
+        assert_matches!(&warnings[..], [(6, it)] if it.contains(why), "{line}: {warnings:?}");
     }
     let prose = "# name: my test\n# words: many\n# figure: 8 of the paper\n# button: the red one\n\
                  # point: a leader needs a majority";

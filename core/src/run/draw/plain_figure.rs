@@ -39,7 +39,7 @@ impl Run {
     fn card(&self, node: NodeId, lines_max: usize) -> Part {
         let members = &self.world.members;
         let state = members.status(node).map(|it| self.declaration().states[usize::from(it.state)]);
-        let title = state.filter(|state| state.shown).map_or("", |state| state.name);
+        let title = state.filter(|state| state.shown).map_or_default(|state| state.name);
         let mut lines: Vec<String> = Vec::new();
         if let Some(inspection) = members.inspect(node) {
             let is_shown = |(_, value): &(String, String)| *value == inspection.state;

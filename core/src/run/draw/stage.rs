@@ -101,7 +101,7 @@ impl Run {
             }
             _ => String::new(),
         };
-        let epoch = reported.map_or(0, |reported| reported.epoch);
+        let epoch = reported.map_or_default(|reported| reported.epoch);
         let word = match node.role {
             Role::Service if !declaration.service_epoch.is_empty() => declaration.service_epoch,
             _ => declaration.epoch,
@@ -138,7 +138,7 @@ impl Run {
             id,
             if is_accused { ACCUSED_CELLS_MAX } else { SHOWN_CELLS_MAX },
         );
-        let machine = summary.as_ref().map_or(String::new(), |summary| summary.state.clone());
+        let machine = summary.as_ref().map_or_default(|summary| summary.state.clone());
         NodeView {
             name: self.names[id.index()].clone(),
             status,
@@ -153,7 +153,7 @@ impl Run {
             cells: cells.cells,
             state: last.map_or(machine, |operation| operation.request.clone()),
             waiting_since_us: open.map(|operation| operation.invoked_us),
-            answer: last.map_or(String::new(), |operation| operation.answer.clone()),
+            answer: last.map_or_default(|operation| operation.answer.clone()),
         }
     }
 

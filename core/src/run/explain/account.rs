@@ -174,7 +174,7 @@ impl Run {
             event: step,
             words: words_of(self, step),
             what,
-            kind: kind.map_or("", |kind| kind.name),
+            kind: kind.map_or_default(|kind| kind.name),
             timer: if event.what == TraceEventKind::Timer {
                 self.timer_of(step, event)
             } else {

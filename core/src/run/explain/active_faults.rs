@@ -134,7 +134,7 @@ impl Run {
             let beyond = known.map_or("", |known| {
                 known.why_untolerated(self.declaration(), &self.scenario).unwrap_or_default()
             });
-            FaultNote { words, models: known.map_or("", |known| known.models), beyond }
+            FaultNote { words, models: known.map_or_default(|known| known.models), beyond }
         };
         active.into_iter().map(note).collect()
     }

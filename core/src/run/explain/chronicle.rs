@@ -57,7 +57,7 @@ impl Chronicle<'_> {
     pub fn past_border(&self, of: EventId) -> Vec<EventId> {
         let past = self.anchor(of).and_then(|of| self.stamps.past(of));
         past.map_or(vec![0; self.names.len()], |past| {
-            past.into_iter().map(|last| last.map_or(0, |last| last + 1)).collect()
+            past.into_iter().map(|last| last.map_or_default(|last| last + 1)).collect()
         })
     }
 

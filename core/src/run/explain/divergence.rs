@@ -30,7 +30,7 @@ fn content(event: &TraceEvent) -> TraceEvent {
 fn last_common_segment(here: &Run, there: &Run) -> EventId {
     let both = here.trace.segments().iter().zip(there.trace.segments());
     let common = both.take_while(|(a, b)| (a.first, a.digest) == (b.first, b.digest));
-    common.last().filter(|(a, _)| a.is_windowed).map_or(0, |(a, _)| a.first)
+    common.last().filter(|(a, _)| a.is_windowed).map_or_default(|(a, _)| a.first)
 }
 
 /// Finds where two runs diverge. Returns `None` if they agree up to the earlier of their heads.

@@ -42,7 +42,7 @@ impl Run {
         let (id, now_us) = (traced.node, traced.time_us);
         let node = self.names().get(id.index())?.clone();
         let mut world = self.world_before(event);
-        let before = world.as_ref().map_or(Vec::new(), |world| inspect::fields(world, id, now_us));
+        let before = world.as_ref().map_or_default(|world| inspect::fields(world, id, now_us));
         if let Some(world) = &mut world {
             world.step();
         }

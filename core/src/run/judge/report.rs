@@ -136,7 +136,7 @@ impl Judge {
     /// How many of the events that the goal on this line counts have happened by `now_us`.
     pub(super) fn events_counted(&self, line: u32, now_us: u64) -> u32 {
         let item = self.items.iter().find(|item| item.line == line);
-        item.map_or(0, |item| item.windows.partition_point(|at_us| *at_us <= now_us) as u32)
+        item.map_or_default(|item| item.windows.partition_point(|at_us| *at_us <= now_us) as u32)
     }
 
     /// Why this line of the scenario is not met, if that is known.
@@ -197,7 +197,7 @@ impl Judge {
             plain: declared.plain.to_string(),
             formal: declared.formal.to_string(),
             expected,
-            line: expecting.map_or(0, |item| item.line),
+            line: expecting.map_or_default(|item| item.line),
             fails: verdict.fails && !expected,
             ..verdict
         }

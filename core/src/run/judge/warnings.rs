@@ -217,7 +217,7 @@ impl Run {
             return None;
         }
         let operation = self.declaration().operations.iter().find(|it| it.name == call.name);
-        let usage = operation.map_or_else(String::new, |operation| {
+        let usage = operation.map_or_default(|operation| {
             let (usage, about) = operation.usage().unwrap_or((operation.name, operation.about));
             format!(". {usage}: {}", about.trim_end_matches('.'))
         });

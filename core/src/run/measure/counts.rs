@@ -94,7 +94,7 @@ impl Counts {
         }
         let of_kind = |name: &String, number: fn(&KindCount) -> u64| {
             let in_run = |counts: &Counts| {
-                counts.kinds.iter().find(|kind| kind.name == *name).map_or(0, number)
+                counts.kinds.iter().find(|kind| kind.name == *name).map_or_default(number)
             };
             median(all.iter().map(in_run).collect())
         };

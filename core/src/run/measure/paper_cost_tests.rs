@@ -17,7 +17,7 @@ const COMMANDS: u64 = 10;
 
 impl Counts {
     fn of_kind(&self, name: &str) -> u64 {
-        self.kinds.iter().find(|kind| kind.name == name).map_or(0, |kind| kind.messages)
+        self.kinds.iter().find(|kind| kind.name == name).map_or_default(|kind| kind.messages)
     }
 }
 
@@ -332,7 +332,7 @@ fn only_messages_that_carry_a_value_grow_with_it() {
                  at 1s c1 put x {value}\nat 2s c1 get x\nend 3s\n"
             );
             let counts = passing_run(&text).counts();
-            counts.kinds.iter().find(|kind| kind.name == "reply").map_or(0, |kind| kind.bytes)
+            counts.kinds.iter().find(|kind| kind.name == "reply").map_or_default(|kind| kind.bytes)
         };
         assert_eq!(answered(&"v".repeat(101)) - answered("v"), 100, "{header}: a value read");
     }

@@ -146,7 +146,7 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
         }
         Action::Set { node, name, value } => {
             let parameter = run.declaration().parameters.iter().find(|it| it.name == name)?;
-            let place = node.map_or_else(String::new, |node| format!(" on {node}"));
+            let place = node.map_or_default(|node| format!(" on {node}"));
             (
                 format!("The scenario sets {name} to {value}{place}."),
                 &format!("{name}: {}", parameter.about),

@@ -103,10 +103,10 @@ impl ScriptedCaption {
             time,
             line: self.line,
             text: fill(text),
-            under: under.as_deref().map_or_else(String::new, &fill),
+            under: under.as_deref().map_or_default(&fill),
             event,
-            question: question.map_or_else(String::new, |question| question.text.clone()),
-            answers: question.map_or_else(Vec::new, |question| question.answers.clone()),
+            question: question.map_or_default(|question| question.text.clone()),
+            answers: question.map_or_default(|question| question.answers.clone()),
             bears_out: bears_out.clone().unwrap_or_default(),
         }
     }

@@ -100,14 +100,14 @@ impl Names {
 
     fn rename<'a>(&'a self, text: &str, introduced: &mut Vec<&'a str>) -> String {
         let pieces: Vec<&str> = text.split_inclusive(BEFORE_A_NAME).collect();
-        let words: Vec<&str> = pieces.iter().map(|it| it.strip_suffix(' ').unwrap_or(it)).collect();
+        let words: Vec<&str> = pieces.iter().map(|it| it.trim_suffix(' ')).collect();
         let is_node = |at: usize| words.get(at).is_some_and(|word| self.node_in(word).is_some());
         let is_renamed = |at: usize| {
             self.node_in(words[at]).is_some_and(|((own, name), _)| !name.ends_with(own.as_str()))
         };
         let (mut out, mut is_quoted) = (String::new(), false);
         for (at, word) in words.iter().enumerate() {
-            let before = at.checked_sub(1).map_or("", |at| words[at]);
+            let before = at.checked_sub(1).map_or_default(|at| words[at]);
             let named = self.node_in(word).filter(|((own, name), rest)| {
                 // "consumer n1" is said once, and not in a list such as "n1, n2 and n3".
                 let Some(role) = name.strip_suffix(own.as_str()) else {

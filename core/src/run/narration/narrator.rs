@@ -166,7 +166,7 @@ impl Narrator {
 
     fn read(&mut self, id: u32, event: &TraceEvent, run: &Run) {
         let names = self.names.clone();
-        let node = names.get(event.node.index()).map_or("", String::as_str);
+        let node = names.get(event.node.index()).map_or_default(String::as_str);
         let is_by_line =
             || run.trace.get(event.cause).is_some_and(|cause| cause.what == TraceEventKind::Line);
         self.note_status(event);
@@ -182,7 +182,7 @@ impl Narrator {
             TraceEventKind::Exit => {
                 let what = if event.sub == 1 { "refuses to start" } else { "shuts itself down" };
                 let reason = run.world().exit_reason(id).filter(|reason| !reason.is_empty());
-                let under = reason.map_or_else(String::new, |it| format!("Its reason: {it}."));
+                let under = reason.map_or_default(|it| format!("Its reason: {it}."));
                 Some((format!("{node} {what}."), under.replace("..", ".")))
             }
             TraceEventKind::Violated => {

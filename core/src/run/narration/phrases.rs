@@ -43,7 +43,7 @@ impl<'a> Phrases<'a> {
     }
 
     pub fn name(&self, node: u16) -> &str {
-        self.names.get(usize::from(node)).map_or("", String::as_str)
+        self.names.get(usize::from(node)).map_or_default(String::as_str)
     }
 
     /// Whether the protocol has captions for its own events.

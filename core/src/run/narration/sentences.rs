@@ -30,7 +30,7 @@ pub(super) fn opening(run: &Run) -> Sentences {
         [] => (format!("{start}."), String::new()),
         [name] => {
             let bug = declaration.bugs.iter().find(|bug| bug.name == name);
-            (format!("{start} and the bug {name}."), bug.map_or("", |bug| bug.about).into())
+            (format!("{start} and the bug {name}."), bug.map_or_default(|bug| bug.about).into())
         }
         names => (format!("{start} and several bugs."), format!("They are {}.", listed(names))),
     }

@@ -1,3 +1,4 @@
+use core::assert_matches;
 use super::table::Table;
 use crate::catalogue::CATALOGUE;
 use crate::declare::CheckKind;
@@ -56,7 +57,7 @@ fn a_line_that_cannot_be_read_is_reported() {
         ("violated \"Peace\" \"War\"", "no check called “Peace”"),
     ] {
         let mistakes = Table::parse(line, run.declaration()).mistakes;
-        assert!(matches!(&mistakes[..], [(1, found)] if found.contains(why)), "{mistakes:?}");
+        assert_matches!(&mistakes[..], [(1, found)] if found.contains(why), "{mistakes:?}");
     }
 }
 

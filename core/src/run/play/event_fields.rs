@@ -89,7 +89,7 @@ pub(in crate::run) fn value_of(
         Field::Value if event.what == TraceEventKind::Mark => event.a.to_string(),
         Field::Value => {
             let operation = world.members.history().get(event.a as usize);
-            operation.map_or(String::new(), |operation| match event.what {
+            operation.map_or_default(|operation| match event.what {
                 TraceEventKind::Answer => shorten(&operation.answer, VALUE_MAX),
                 _ => shorten(&operation.request, VALUE_MAX),
             })

@@ -67,7 +67,7 @@ pub(super) fn between(old: &Scenario, run: &Run) -> Vec<Change> {
 fn of_protocol(old: &Scenario, new: &Scenario, declaration: &Declaration) -> Vec<Change> {
     let line = |scenario: &Scenario| {
         let found = scenario.protocol_line();
-        found.map_or_else(String::new, |(_, it)| Kind::Protocol(it.clone()).to_string())
+        found.map_or_default(|(_, it)| Kind::Protocol(it.clone()).to_string())
     };
     if old.protocol() != new.protocol() {
         return alloc::vec![Change::from_start(line(old), line(new), line(new))];
@@ -86,7 +86,7 @@ fn of_protocol(old: &Scenario, new: &Scenario, declaration: &Declaration) -> Vec
     };
     for name in declaration.parameters.iter().map(|parameter| parameter.name) {
         if old.parameter(name) != new.parameter(name) && !is_set(name) {
-            let value = new.parameter(name).map_or_else(String::new, |value| value.to_string());
+            let value = new.parameter(name).map_or_default(|value| value.to_string());
             let words = format!("set {name} {value}");
             changes.push(Change::from_start(line(old), line(new), words));
         }
@@ -129,7 +129,7 @@ fn of_settings(old: &Scenario, run: &Run) -> Vec<Change> {
         among
             .iter()
             .find(|(other, _)| other == name)
-            .map_or_else(String::new, |it| it.1.to_string())
+            .map_or_default(|it| it.1.to_string())
     };
     let removed = before.iter().filter(|(name, _)| line(&after, name).is_empty());
     let changed = after.iter().chain(removed).filter_map(|(name, kind)| {

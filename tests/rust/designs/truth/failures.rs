@@ -1,5 +1,6 @@
 //! "Find a failure" against the single points of failure that follow from a design's graph.
 
+use std::assert_matches;
 use super::generate::Design;
 use super::{findings, source};
 use crate::test_seeds::{fixed_seeds, random_seeds};
@@ -57,11 +58,11 @@ pub fn measure(seeds: std::ops::Range<u64>) -> [usize; 3] {
 
 #[test]
 fn the_single_points_of_failure_are_those_of_the_graph() {
-    assert!(matches!(measure(fixed_seeds(0..3)), [(1..), 0, 0]));
+    assert_matches!(measure(fixed_seeds(0..3)), [(1..), 0, 0]);
 }
 
 #[test]
 #[ignore = "long"]
 fn the_single_points_of_failure_are_those_of_many_graphs() {
-    assert!(matches!(measure(random_seeds(20_000..20_100)), [(1..), 0, 0]));
+    assert_matches!(measure(random_seeds(20_000..20_100)), [(1..), 0, 0]);
 }

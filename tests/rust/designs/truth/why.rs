@@ -165,7 +165,7 @@ fn two_causes_are_both_named_and_none_is_made_up() {
 fn assert_score(causes: usize, all_cases: u64, right_percent: u64, wrong_percent: u64) {
     let cases = all_cases / nightly_share();
     let grades = measure(fixed_seeds(20_000..20_000 + cases), causes);
-    let count = |grade| grades.get(&grade).map_or(0, |it| *it as u64);
+    let count = |grade| grades.get(&grade).map_or_default(|it| *it as u64);
     assert!(100 * count(Grade::Right) >= right_percent * cases, "{grades:?}");
     assert!(100 * count(Grade::Wrong) <= wrong_percent * cases, "{grades:?}");
 }

@@ -308,7 +308,7 @@ impl Facts<'_> {
     fn causes(&self) -> Vec<(u32, u32)> {
         let mut edges = Vec::new();
         for ops in &self.processes {
-            edges.extend(ops.windows(2).map(|pair| (pair[0], pair[1])));
+            edges.extend(ops.array_windows().map(|&[one, next]| (one, next)));
         }
         for (index, source) in self.source.iter().enumerate() {
             edges.extend(source.map(|source| (source, index as u32)));

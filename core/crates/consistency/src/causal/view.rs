@@ -57,7 +57,7 @@ fn pattern(model: Model, of_memory: Pattern) -> Pattern {
 }
 
 fn pairs(ops: &[u32]) -> impl Iterator<Item = (u32, u32)> {
-    ops.windows(2).map(|pair| (pair[0], pair[1]))
+    ops.array_windows().map(|&[one, next]| (one, next))
 }
 
 fn writes_in_order(facts: &Facts) -> Vec<(u32, u32)> {

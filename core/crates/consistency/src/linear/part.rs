@@ -381,7 +381,7 @@ impl<S: Specification> Part<S> {
                 furthest.more_states = true;
             }
         }
-        let longest = furthest.ways.first().map_or(0, |trail| trail.length);
+        let longest = furthest.ways.first().map_or_default(|trail| trail.length);
         if self.stack.len() > longest {
             furthest.ways.clear();
         }

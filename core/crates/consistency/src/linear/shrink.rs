@@ -39,7 +39,7 @@ impl<S: Specification> Shrink<S> {
 
     /// Estimates the memory in use, in bytes.
     pub fn weight(&self) -> usize {
-        self.trial.as_ref().map_or(0, |(part, _)| part.weight())
+        self.trial.as_ref().map_or_default(|(part, _)| part.weight())
     }
 
     /// The operations that have not been freed, as indexes in the history.

@@ -107,7 +107,7 @@ fn sums(mut amounts: Vec<(u64, i64)>) -> Vec<(u64, i64)> {
 /// The total over the positions for which `counts` is true, which must form a prefix.
 fn sum(sums: &[(u64, i64)], counts: impl Fn(u64) -> bool) -> i64 {
     let count = sums.partition_point(|(at, _)| counts(*at));
-    count.checked_sub(1).map_or(0, |last| sums[last].1)
+    count.checked_sub(1).map_or_default(|last| sums[last].1)
 }
 
 #[cfg(test)]

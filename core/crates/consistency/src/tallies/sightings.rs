@@ -149,8 +149,8 @@ pub fn unordered(adds: &[Add], reads: &[SetRead]) -> Vec<i64> {
     let mut missing: BTreeSet<i64> = gaps.into_iter().flat_map(|gap| gap.missing).collect();
     let mut found: Vec<Vec<i64>> = reads.iter().map(SetRead::distinct).collect();
     found.order_by_key(Vec::len);
-    for pair in found.windows(2) {
-        missing.extend(pair[0].iter().filter(|value| pair[1].binary_search(value).is_err()));
+    for [one, next] in found.array_windows() {
+        missing.extend(one.iter().filter(|value| next.binary_search(value).is_err()));
     }
     missing.into_iter().collect()
 }

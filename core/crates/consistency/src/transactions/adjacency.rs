@@ -21,7 +21,7 @@ impl<T: Copy> Adjacency<T> {
         entries.clone().for_each(|(node, _)| starts[node as usize + 2] += 1);
         (0..nodes).for_each(|node| starts[node + 2] += starts[node + 1]);
         let filled = |(_, entry)| alloc::vec![entry; starts[nodes + 1] as usize];
-        let mut fixed = entries.clone().next().map_or_else(Vec::new, filled);
+        let mut fixed = entries.clone().next().map_or_default(filled);
         for (node, entry) in entries {
             let next = &mut starts[node as usize + 1];
             fixed[*next as usize] = entry;

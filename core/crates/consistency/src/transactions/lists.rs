@@ -232,8 +232,7 @@ impl Inference<'_, '_> {
     fn own_order(&self, order: &[i64], longest: u32, notes: &mut Notes) {
         let indexes: BTreeMap<i64, usize> =
             order.iter().enumerate().map(|(index, value)| (*value, index)).collect();
-        for pair in self.list.appends.windows(2) {
-            let ((by, first), (also_by, second)) = (pair[0], pair[1]);
+        for &[(by, first), (also_by, second)] in self.list.appends.array_windows() {
             if by != also_by || !self.seen.committed[by as usize] {
                 continue;
             }

@@ -109,8 +109,7 @@ fn broken(rule: Rule, first: u32, second: u32) -> Broken {
 
 fn one_at_a_time(history: &History) -> Result<(), Broken> {
     let by_process = by_process(history);
-    for pair in by_process.windows(2) {
-        let (first, second) = (pair[0], pair[1]);
+    for &[first, second] in by_process.array_windows() {
         let (earlier, later) =
             (&history.transactions[first as usize], &history.transactions[second as usize]);
         // After a transaction with an unknown outcome, the process may start another at any time.

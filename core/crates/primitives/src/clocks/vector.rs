@@ -49,7 +49,7 @@ impl<P: Ord + Clone> VectorClock<P> {
 
     /// How many events of this process are known.
     pub fn get(&self, process: &P) -> u64 {
-        self.index(process).map_or(0, |index| self.counts[index].1)
+        self.index(process).map_or_default(|index| self.counts[index].1)
     }
 
     /// Sets the count of a process.

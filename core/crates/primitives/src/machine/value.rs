@@ -88,6 +88,7 @@ impl Debug for Value {
 
 #[cfg(test)]
 mod tests {
+    use core::assert_matches;
     use super::*;
     use crate::draw::StableHasher;
     use alloc::string::ToString;
@@ -113,7 +114,7 @@ mod tests {
                 assert_eq!(&**value.text(), text);
             }
         }
-        assert!(matches!(value, Value::Appended(_)));
+        assert_matches!(value, Value::Appended(_));
         for (value, text) in copies {
             assert_eq!((value.text(), hash(&value)), (&text, hash(&text)));
         }

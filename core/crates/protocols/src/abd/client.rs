@@ -84,7 +84,7 @@ impl Actor<Node> for Client {
     }
 
     fn heap_size(&self, _later: Option<&Self>) -> usize {
-        size_of_val(&*self.queue) + self.open.as_ref().map_or(0, |open| open.from.len())
+        size_of_val(&*self.queue) + self.open.as_ref().map_or_default(|open| open.from.len())
     }
 }
 

@@ -90,7 +90,7 @@ impl Wire for Message {
 
     fn bytes(&self) -> u32 {
         const HEADER: usize = 64;
-        let of = |content: &Content| content.as_ref().map_or(0, |text| text.len());
+        let of = |content: &Content| content.as_ref().map_or_default(|text| text.len());
         let body = match self {
             Message::Query(_, key) => 16 + key.len(),
             Message::Value(_, _, content) => 32 + of(content),

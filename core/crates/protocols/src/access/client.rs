@@ -118,7 +118,7 @@ impl Actor<Node> for UserAgent {
         let roles = claims.map(|it| it.roles.join(", ")).filter(|it| !it.is_empty());
         Inspection::default()
             .field("user", self.session.as_ref().map_or("nobody", |it| &it.user))
-            .field("token", claims.map_or(0, |it| it.number))
+            .field("token", claims.map_or_default(|it| it.number))
             .field("roles", roles.unwrap_or("none".into()))
             .field("result", self.answer.map_or("none".into(), |it| it.to_string()))
     }

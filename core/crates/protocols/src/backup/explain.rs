@@ -41,11 +41,11 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
             && violation.index > 0
             && u64::from(event.b) >= violation.index
     });
-    let acknowledgement = acknowledged.map_or(String::new(), |it| {
+    let acknowledgement = acknowledged.map_or_default(|it| {
         format!("{} acknowledged entry {} at {}. ", prior.name(it.node), violation.index, time(it))
     });
     let fault = before.events.iter().rev().find_map(|event| Some((event, fault_name(event)?)));
-    let after = fault.map_or(String::new(), |(it, name)| format!(", after {name} at {}", time(it)));
+    let after = fault.map_or_default(|(it, name)| format!(", after {name} at {}", time(it)));
     let primary = prior.name(takeover.node);
     since(
         acknowledged.or(fault.map(|(event, _)| event)).unwrap_or(takeover),

@@ -71,7 +71,7 @@ fn rank(view: &View, past: &Past, node: NodeId, leaders: &[NodeId]) -> Part {
     let role = role_of(view, node).unwrap_or(Chip::outlined(""));
     let role = role.wrong_if(is_rival(view.violations(), leaders, node));
     let chip = Chip::new(role.fill, format!("ID {}", node.0 + 1)).colour(role.colour);
-    let answers = past.state(ANSWERS, node).map_or(String::new(), |it| format!("to {}", it.text));
+    let answers = past.state(ANSWERS, node).map_or_default(|it| format!("to {}", it.text));
     let circle = Part::node(node, chip.wrong_if(role.is_wrong));
     circle.title(role.text).subtitle(answers).as_wide_as("follows n5")
 }

@@ -231,7 +231,7 @@ impl Client {
                 let shard = self.config.topology.shard_for(self.site, &fetch.key);
                 cx.event(Event::SecondRound)
                     .peer(shard)
-                    .index(needed.map_or(0, |it| it.time))
+                    .index(needed.map_or_default(|it| it.time))
                     .emit();
             }
         }

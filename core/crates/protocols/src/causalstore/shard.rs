@@ -193,7 +193,7 @@ impl Shard {
         let write = version.and_then(|it| self.find(it)).or(self.latest.get(key)).cloned();
         cx.event(Event::Read)
             .peer(id.client)
-            .index(write.as_ref().map_or(0, |it| it.version.time))
+            .index(write.as_ref().map_or_default(|it| it.version.time))
             .emit();
         let (key, is_latest) = (key.clone(), version.is_none());
         send(id.client, Message::Value { id, key, is_latest, write }, cx);

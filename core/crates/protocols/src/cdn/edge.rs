@@ -120,7 +120,7 @@ impl Cache {
     fn look_up(&mut self, waiter: Waiter, request: &Request, cx: &mut Context<Node>) {
         let (lookup, actions) = self.http.on_request(waiter, request, cx.now_us());
         self.lookups[lookup as usize] += 1;
-        let version = self.http.entry(&request.key).map_or(0, |it| it.response.body.version);
+        let version = self.http.entry(&request.key).map_or_default(|it| it.response.body.version);
         let (event, version) = match lookup {
             Lookup::Hit => (Event::Hit, version),
             Lookup::Stale => (Event::Stale, version),

@@ -10,7 +10,7 @@ pub(super) fn of(view: &WorldView<ContentDelivery>) -> Situation {
         Node::Origin(origin) => Some(origin),
         _ => None,
     });
-    let purges = origin.map_or(0, |it| it.purges.len() as u64);
+    let purges = origin.map_or_default(|it| it.purges.len() as u64);
     service(view)
         .and(origin.map(|it| {
             format!("the origin has had {} since it started", number_of(it.requests, "request"))

@@ -167,7 +167,7 @@ impl Invariants {
         let (low, high) = (low.min(skew_us), high.max(skew_us));
         self.skew_us = Some((low, high));
         self.examined.note(Invariant::Bound.index());
-        let chain = self.known(node, process.events).map_or(0, |known| known.chain);
+        let chain = self.known(node, process.events).map_or_default(|known| known.chain);
         let ahead_us = stamp.wall() as i64 - process.wall_us as i64;
         let spread_us = high - low;
         let most_us = process.config.max_offset_us as i64;

@@ -28,7 +28,7 @@ fn colour(id: NodeId) -> u64 {
 /// A time of day, without microseconds if there are none.
 fn time_of_day(wall_us: u64) -> String {
     let text = wall_text(wall_us);
-    text.strip_suffix("000").unwrap_or(&text).to_string()
+    text.trim_suffix("000").to_string()
 }
 
 /// A timestamp of `owner` as one chip, or as one for each entry of a vector.
@@ -165,7 +165,7 @@ fn lanes(view: &WorldView<Clocks>, points: Vec<Vec<Point>>, focus: Option<&Focus
     let lane = |(id, mut points): (NodeId, Vec<Point>)| {
         let pasts = focus
             .filter(|_| knows_pasts(view))
-            .map_or(Vec::new(), |focus| causal_pasts(focus, id, &points));
+            .map_or_default(|focus| causal_pasts(focus, id, &points));
         points.iter_mut().for_each(|point| point.dot.text.clear());
         let lettered = focus
             .iter()
@@ -188,7 +188,7 @@ fn lanes(view: &WorldView<Clocks>, points: Vec<Vec<Point>>, focus: Option<&Focus
 }
 
 fn sign(order: Option<Ordering>) -> Chip {
-    Chip::outlined(order.map_or("", |order| ["<", "=", ">"][(order as i8 + 1) as usize]))
+    Chip::outlined(order.map_or_default(|order| ["<", "=", ">"][(order as i8 + 1) as usize]))
 }
 
 /// Returns the true causal order of two events and a note on what their timestamps imply.

@@ -126,7 +126,7 @@ impl Invariants {
         while counts.len() as u64 <= request.number {
             counts.push(0);
         }
-        counts.get_mut(request.number as usize).map_or(0, |count| {
+        counts.get_mut(request.number as usize).map_or_default(|count| {
             *count = count.saturating_add_signed(change);
             *count
         })

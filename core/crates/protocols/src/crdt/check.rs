@@ -191,7 +191,7 @@ impl Invariants {
         let count = match message {
             Message::State(store) => store.seen.get(&node),
             Message::Operations(updates) => {
-                updates.iter().rfind(|it| it.dot.replica == node).map_or(0, |it| it.dot.count)
+                updates.iter().rfind(|it| it.dot.replica == node).map_or_default(|it| it.dot.count)
             }
             _ => return,
         };

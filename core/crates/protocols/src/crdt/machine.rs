@@ -218,7 +218,7 @@ impl Machine for SingleCopy {
     }
 
     fn weight(&self) -> usize {
-        let of = |value: &Value| value.set.as_deref().map_or(0, size_of_val);
+        let of = |value: &Value| value.set.as_deref().map_or_default(size_of_val);
         self.0.iter().map(|(_, value)| size_of::<(Text, Value)>() + of(value)).sum()
     }
 }

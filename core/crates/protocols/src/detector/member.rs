@@ -144,7 +144,7 @@ impl Member {
                 other.timeout.heard(now_us);
                 // A new incarnation usually means a restart, so φ must not count the gap as an
                 // interval. After a refutation, this only loses one sample.
-                let life = message.views().get(from.index()).map_or(0, |own| own.incarnation);
+                let life = message.views().get(from.index()).map_or_default(|own| own.incarnation);
                 if core::mem::replace(&mut other.life, life) == life {
                     other.phi.heard(now_us);
                 } else {

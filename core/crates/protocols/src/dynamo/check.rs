@@ -139,7 +139,7 @@ impl Checker<Node> for Invariants {
         for ((key, replica), writers) in self.dots.iter_mut() {
             let is_known =
                 |count: &usize| knows(key, &Dot { replica: *replica, count: *count as u64 });
-            writers.truncate((1..writers.len()).rfind(is_known).map_or(0, |count| count + 1));
+            writers.truncate((1..writers.len()).rfind(is_known).map_or_default(|count| count + 1));
         }
         let is_gone = |it: &mut Write| !it.is_acknowledged && !knows(&it.key, &it.version.dot());
         self.erased.extend(self.writes.extract_if(.., is_gone));

@@ -90,7 +90,7 @@ impl Actor<Node> for Client {
     }
 
     fn heap_size(&self, _later: Option<&Self>) -> usize {
-        let told = self.told.as_ref().map_or(0, |(_, object)| object.bytes());
+        let told = self.told.as_ref().map_or_default(|(_, object)| object.bytes());
         size_of_val(&*self.queue) + self.seen.len() * size_of::<(Text, Seen)>() + told
     }
 }

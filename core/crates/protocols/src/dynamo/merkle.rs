@@ -51,7 +51,7 @@ impl Trees {
 
     /// The tree node on this level that covers a key.
     pub fn place_of(&self, key: &Text, level: u8) -> Place {
-        let first = self.config.ring(key, self.servers).next().map_or(0, |server| server.0);
+        let first = self.config.ring(key, self.servers).next().map_or_default(|server| server.0);
         let mut hasher = StableHasher::default();
         hasher.write(key.as_bytes());
         Place { range: first % self.ranges(), index: below(hasher.finish(), 1 << level) as u16 }

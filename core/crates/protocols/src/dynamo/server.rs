@@ -194,7 +194,7 @@ impl Server {
 
     /// The disk write of a key's current object.
     fn object_write(&self, key: &Text) -> WriteId {
-        WriteId(self.store.get(key).map_or(0, |kept| kept.write))
+        WriteId(self.store.get(key).map_or_default(|kept| kept.write))
     }
 
     /// Merges an incoming object, and acknowledges it once it is on disk.

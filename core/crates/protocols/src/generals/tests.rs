@@ -9,7 +9,7 @@ use happens_before::run::Run;
 /// Plays a run in which message `caught` is lost. Returns both decisions, and whether the check
 /// failed.
 fn play_with_loss(acknowledgements: u64, caught: Option<u64>) -> (Vec<String>, bool) {
-    let caught = caught.map_or(String::new(), |number| {
+    let caught = caught.map_or_default(|number| {
         let (from, to) = if number.is_multiple_of(2) { (1, 2) } else { (2, 1) };
         let (kind, count) = match number {
             0 => ("plan", 1),

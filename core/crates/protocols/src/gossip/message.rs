@@ -30,7 +30,7 @@ pub struct Update {
 
 impl Update {
     fn bytes(&self) -> u32 {
-        32 + self.key.len() as u32 + self.value.as_ref().map_or(0, |value| value.len() as u32)
+        32 + self.key.len() as u32 + self.value.as_ref().map_or_default(|value| value.len() as u32)
     }
 }
 

@@ -136,7 +136,7 @@ fn curves(view: &View, past: &Past) -> Plot {
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let latest = view.checker().latest().next().map(|(update, _)| update);
-    let colour = latest.map_or(0, |update| update.stamp.count);
+    let colour = latest.map_or_default(|update| update.stamp.count);
     let mut counts = [0; Phase::ALL.len()];
     for server in view.servers().filter_map(|id| server(view, id)) {
         counts[Phase::of(server, latest) as usize] += 1;

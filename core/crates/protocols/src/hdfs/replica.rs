@@ -22,7 +22,7 @@ pub struct Content(Rc<[Extent]>);
 
 impl Content {
     pub fn length(&self) -> u64 {
-        self.0.last().map_or(0, |it| it.end)
+        self.0.last().map_or_default(|it| it.end)
     }
 
     /// Whether it has all of these bytes.

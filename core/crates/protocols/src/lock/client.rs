@@ -544,7 +544,7 @@ impl Open {
 
     /// The token of the first lock, or 0 if there is none.
     fn token(&self) -> u64 {
-        self.held.first().map_or(0, |held| held.token.0)
+        self.held.first().map_or_default(|held| held.token.0)
     }
 
     fn token_of(&self, file: &Text) -> Token {

@@ -195,10 +195,10 @@ impl Wire for Message {
             | Message::Told(Told::Granted { token, .. })
             | Message::Stored(files::Told::Refused { token, .. }) => token.0,
             Message::ToStore(files::Ask::Fetch { files, .. }) => {
-                files.first().map_or(0, |(_, token)| token.0)
+                files.first().map_or_default(|(_, token)| token.0)
             }
             Message::ToStore(files::Ask::Write { writes, .. }) => {
-                writes.first().map_or(0, |write| write.token.0)
+                writes.first().map_or_default(|write| write.token.0)
             }
             _ => 0,
         }

@@ -168,7 +168,7 @@ impl Actor<Node> for Server {
         let mut cells = self.raft().cells(most);
         for cell in &mut cells.cells {
             let to = cell.label.split('→').nth(1).map(|value| Holding::parse(value, 0));
-            cell.label = to.map_or(String::new(), |holding| self.label(holding));
+            cell.label = to.map_or_default(|holding| self.label(holding));
         }
         cells
     }
@@ -237,7 +237,7 @@ impl Actor<Node> for Client {
         } else {
             State::Client
         };
-        state.in_epoch(self.held().last().map_or(0, |held| held.token.0))
+        state.in_epoch(self.held().last().map_or_default(|held| held.token.0))
     }
 
     fn inspect(&self) -> Inspection<Timer> {

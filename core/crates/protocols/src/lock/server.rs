@@ -178,7 +178,7 @@ impl Server {
 
     /// Clears the leader-only state when this server gains or loses leadership.
     fn reset_on_leadership_change(&mut self, cx: &mut Context) {
-        let term = self.server().filter(|raft| raft.leads()).map_or(0, raft::Server::term);
+        let term = self.server().filter(|raft| raft.leads()).map_or_default(raft::Server::term);
         if term != self.term {
             self.term = term;
             self.proposed = 0;
@@ -233,7 +233,7 @@ impl Server {
     /// The clients waiting for a lock, in arrival order. Empty except on a leader.
     pub(super) fn waiting(&self, name: &Text) -> Vec<NodeId> {
         let lock = self.locks.get(name);
-        lock.map_or(Vec::new(), |lock| lock.waiting.iter().map(|waiter| waiter.client).collect())
+        lock.map_or_default(|lock| lock.waiting.iter().map(|waiter| waiter.client).collect())
     }
 
     /// When a lock's lease expires in local µs, and whether that is by the monotonic clock. Returns

@@ -54,7 +54,7 @@ impl Actor<Node> for Storage {
         let outcome = self.serve(ask, Record::File, cx);
         if outcome.applied.is_some() {
             let Ask::Write { writes, .. } = ask else { return };
-            let token = writes.first().map_or(0, |write| write.token.0);
+            let token = writes.first().map_or_default(|write| write.token.0);
             cx.event(Event::Write).peer(from).index(token).emit();
         }
         match &outcome.told {

@@ -43,7 +43,7 @@ impl Wire for Message {
         Kind::of(self).index()
     }
     fn number(&self) -> u64 {
-        self.request().map_or(0, |id| id.number)
+        self.request().map_or_default(|id| id.number)
     }
 }
 

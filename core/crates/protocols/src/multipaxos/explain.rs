@@ -19,7 +19,7 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
     });
     let leader = before.iter().rev().find(|event| Event::of(event) == Some(Event::Leader));
     let who = |event: &TraceEvent| &names[event.node.index()];
-    let mut sentence = chosen.map_or(String::new(), |chosen| {
+    let mut sentence = chosen.map_or_default(|chosen| {
         format!(
             "{} learned that slot {} was chosen in ballot {} at {}. ",
             who(chosen),

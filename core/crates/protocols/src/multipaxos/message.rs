@@ -168,7 +168,7 @@ impl Wire for Message {
             | Message::Heartbeat(ballot, ..)
             | Message::Beat(ballot, ..) => ballot.0,
             Message::Accept(accept) => accept.ballot.0,
-            Message::Chosen(_, values) => values.last().map_or(0, |(ballot, _)| ballot.0),
+            Message::Chosen(_, values) => values.last().map_or_default(|(ballot, _)| ballot.0),
             Message::Missing(_) | Message::Request(..) | Message::Reply(..) => 0,
         }
     }

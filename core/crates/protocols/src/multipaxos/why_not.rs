@@ -58,7 +58,7 @@ fn no_leader(view: &View) -> Vec<Reason> {
         .map(|(id, server, _)| (id, server))
         .collect();
     if eligible.is_empty() {
-        let need = running(view).next().map_or(0, |(_, server, _)| quorums(view, server).0);
+        let need = running(view).next().map_or_default(|(_, server, _)| quorums(view, server).0);
         let what = format!("A leader needs promises from {need} servers");
         return waiting::too_few(view, &what, "Paxos Made Simple §2.2");
     }

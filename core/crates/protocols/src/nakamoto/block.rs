@@ -71,7 +71,7 @@ impl Tree {
 
     /// The total work of the chain that ends in this block.
     pub fn work(&self, id: BlockId) -> u64 {
-        self.entry(id).map_or(0, |(_, work)| *work)
+        self.entry(id).map_or_default(|(_, work)| *work)
     }
 
     /// A block, then its parent, and so on.

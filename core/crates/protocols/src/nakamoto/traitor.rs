@@ -75,7 +75,7 @@ impl Miner {
         let secret_work = tree.work(attack.base) + attack.work * attack.blocks.len() as u64;
         // With easy blocks, the traitor hopes that the other nodes only count blocks.
         let is_ahead = secret.height > public.height || secret_work > tree.work(public);
-        let depth = self.ledger.payee(attack.target.coin).map_or(0, |(_, depth)| depth);
+        let depth = self.ledger.payee(attack.target.coin).map_or_default(|(_, depth)| depth);
         if is_ahead && depth >= self.config.required() && !attack.blocks.is_empty() {
             cx.event(Event::Publish).index(secret.height.into()).emit();
             broadcast(&Message::Branch(attack.blocks.clone()), cx.id(), cx);

@@ -135,7 +135,7 @@ mod tests {
             .zip(delays)
             .map(|(number, delay_us)| {
                 filter.add(Sample { number, ahead_us: 0, delay_us }, Root::default());
-                filter.best().map_or(0, |sample| sample.number)
+                filter.best().map_or_default(|sample| sample.number)
             })
             .collect();
         assert_eq!(best, [1, 2, 3, 3, 3, 3, 3, 3, 3, 3]);

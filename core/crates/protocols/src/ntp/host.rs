@@ -124,7 +124,7 @@ impl Host {
     /// discarded from now on.
     pub fn on_poll_due(&mut self, cx: &mut Context<Node>) {
         for association in &mut self.associations {
-            let number = association.sent.map_or(0, |sent| sent.number) + 1;
+            let number = association.sent.map_or_default(|sent| sent.number) + 1;
             let (origin, left_us) = (cx.wall_us(), cx.now_us());
             association.sent = Some(Sent { number, origin, left_us, open: true });
             association.filter.expire(number);

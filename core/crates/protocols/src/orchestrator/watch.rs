@@ -37,7 +37,7 @@ impl Watcher {
     }
 
     pub fn revision(&self) -> u64 {
-        self.cache.as_ref().map_or(0, |cache| cache.revision)
+        self.cache.as_ref().map_or_default(|cache| cache.revision)
     }
 
     /// Returns whether the cache has changed.

@@ -128,7 +128,7 @@ impl Items {
 
     /// A key that has never been written has version 0.
     pub fn version(&self, key: &str) -> u32 {
-        self.get(key).map_or(0, |item| item.version)
+        self.get(key).map_or_default(|item| item.version)
     }
 
     /// The row as it would be after a change.

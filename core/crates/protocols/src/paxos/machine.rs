@@ -47,6 +47,6 @@ impl Machine for Decree {
     }
 
     fn weight(&self) -> usize {
-        self.0.as_ref().map_or(0, |text| text_weight(text))
+        self.0.as_ref().map_or_default(|text| text_weight(text))
     }
 }

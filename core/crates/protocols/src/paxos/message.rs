@@ -98,7 +98,7 @@ impl Wire for Message {
             Message::Prepare(_) => 8,
             Message::Nack(..) => 16,
             Message::Promise(_, accepted) => {
-                16 + accepted.as_ref().map_or(0, |(_, value)| of(value))
+                16 + accepted.as_ref().map_or_default(|(_, value)| of(value))
             }
             Message::Accept(_, value) | Message::Accepted(_, value) | Message::Chosen(_, value) => {
                 8 + of(value)

@@ -91,7 +91,7 @@ fn describe_attempt(view: &View, me: NodeId, of: &Server, id: RequestId) -> Vec<
                 vote.is_some_and(|vote| vote.from.get(server.index()) == Some(&true))
             };
             let silent: Vec<NodeId> = view.servers().filter(|server| !accepted(server)).collect();
-            let count = vote.map_or(0, |vote| vote.count);
+            let count = vote.map_or_default(|vote| vote.count);
             let mut because = phase(view, (me, of), *ballot, &what, count, &silent);
             if value.request != id {
                 let sentence = format!(

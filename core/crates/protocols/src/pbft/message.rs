@@ -169,7 +169,7 @@ impl Wire for Message {
         const HEADER: usize = 64;
         const SIGNED: usize = 112;
         let request = |request: &Request| SIGNED + request.command.bytes();
-        let pre_prepare = |it: &PrePrepare| SIGNED + it.request.as_deref().map_or(0, request);
+        let pre_prepare = |it: &PrePrepare| SIGNED + it.request.as_deref().map_or_default(request);
         let proof = |proof: &Proof| SIGNED * proof.signatures.len();
         let view_change = |change: &Rc<ViewChange>| {
             let prepared = change.prepared.iter();

@@ -213,7 +213,7 @@ impl Broker {
     fn enqueue(&mut self, envelope: &Envelope, cx: &mut Context<Node>) -> Answer {
         let mut queues = route(&self.config, &self.bindings, &envelope.key);
         if !self.config.rules.is_on(Rule::CopyPerQueue) {
-            queues = each_queue(queues).next().map_or(0, |first| 1 << first);
+            queues = each_queue(queues).next().map_or_default(|first| 1 << first);
         }
         let mut to_drop = Vec::new();
         for queue in each_queue(queues).filter(|queue| self.is_full(*queue)) {

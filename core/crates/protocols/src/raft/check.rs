@@ -115,7 +115,7 @@ impl<M: Replicated> Known<M> {
         committed: &Committed<M>,
     ) {
         let index = snapshot.last_index as usize;
-        let last = index.checked_sub(1).map_or(0, |position| committed.hash_at(position));
+        let last = index.checked_sub(1).map_or_default(|position| committed.hash_at(position));
         let same = index == 0 || self.disk.get(index - 1).is_some_and(|(hash, _)| *hash == last);
         if same && self.disk.len() == index + suffix.len() {
             return;
@@ -339,7 +339,7 @@ impl<M: Replicated> Checker<Node<M>> for Invariants<M> {
             let later = later.and_then(|later| later.servers.get(position));
             known.log.weight(later.map(|later| &later.log), |_| 0)
                 + known.disk.weight(later.map(|later| &later.disk), |_| 0)
-                + known.replay.as_deref().map_or(0, Replay::weight)
+                + known.replay.as_deref().map_or_default(Replay::weight)
         });
         size_of_val(&**self.servers)
             + servers.sum::<usize>()

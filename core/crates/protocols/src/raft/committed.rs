@@ -32,7 +32,7 @@ impl<M: Replicated> Committed<M> {
 
     /// The hash of the log up to this zero-based position, or 0 if it is not committed.
     pub fn hash_at(&self, position: usize) -> u64 {
-        self.entries.get(position).map_or(0, |(hash, _)| *hash)
+        self.entries.get(position).map_or_default(|(hash, _)| *hash)
     }
 
     /// The configuration in effect at `index`.

@@ -263,7 +263,7 @@ mod tests {
 
     impl LogWithModel {
         fn push(&mut self, entry: &Shared<Entry>, gap: u64) {
-            let write = WriteId(self.1.last().map_or(0, |(_, write)| write.0) + gap);
+            let write = WriteId(self.1.last().map_or_default(|(_, write)| write.0) + gap);
             self.0.push(entry, write);
             self.1.push(((**entry).clone(), write));
         }

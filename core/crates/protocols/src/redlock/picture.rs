@@ -204,7 +204,7 @@ fn majorities(view: &View, past: &Past, lock: &str) -> Vec<Span> {
         let to_us = Some(to_us.unwrap_or(view.now_us()).min(chip.colour));
         let holder = view.clients().find(|&id| view.name(id) == chip.text);
         let chip = Chip::settled(format!("{}'s key", chip.text))
-            .colour(holder.map_or(0, |holder| colour(view, holder)));
+            .colour(holder.map_or_default(|holder| colour(view, holder)));
         match spans.last_mut() {
             Some(last) if last.to_us == Some(from_us) && last.chip == chip => last.to_us = to_us,
             _ => spans.push(Span::new(from_us, to_us, chip)),

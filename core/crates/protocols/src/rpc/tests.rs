@@ -65,7 +65,7 @@ fn six_different_failures_look_the_same_to_the_client() {
         let marks = run.events().iter().filter(|event| event.what == TraceEventKind::Mark);
         marks.filter(|event| event.node.index() == server).map(|event| event.time_us).next()
     };
-    let gave_up_us = first.last().map_or(0, |(time_us, ..)| *time_us);
+    let gave_up_us = first.last().map_or_default(|(time_us, ..)| *time_us);
     assert_eq!([executed(0), executed(2)], [None, None]);
     assert!(executed(4).is_some_and(|at| at < gave_up_us));
     assert!(executed(5).is_some_and(|at| at < gave_up_us));

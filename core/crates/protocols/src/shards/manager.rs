@@ -174,7 +174,7 @@ impl Actor<Node> for Manager {
             .field("members", self.map.plan.to.members.len())
             .field("rebalancing", if is_rebalancing { "yes" } else { "no" })
             .field("moves", self.moving_keys(&self.map))
-            .field("failed", groups.map_or(0, |it| it.failed.iter().count()))
+            .field("failed", groups.map_or_default(|it| it.failed.iter().count()))
     }
 
     fn summary(&self) -> Inspection<Timer> {

@@ -153,7 +153,7 @@ impl Server {
                 self.log(Record::Insert([(key.clone(), entry)].into()), cx);
             }
         } else {
-            cx.tagged(stored.map_or(0, |entry| entry.version), 0, id);
+            cx.tagged(stored.map_or_default(|entry| entry.version), 0, id);
         }
         let entry = self.store.get(&key);
         let (value, version) = (entry.and_then(|it| it.value.clone()), entry.map(|it| it.version));

@@ -99,7 +99,7 @@ fn operation(view: &View, span: &Span) -> &'static str {
 }
 
 fn waterfall(view: &View, empty: Waterfall, rows: &[(u8, Span)]) -> Waterfall {
-    let zero_us = rows.first().map_or(0, |(_, first)| first.start_us);
+    let zero_us = rows.first().map_or_default(|(_, first)| first.start_us);
     rows.iter().fold(empty, |waterfall, (depth, span)| {
         let (what, fill) = match span.callee {
             Some(callee) => (format!("calls {}", view.name(callee)), Fill::Outlined),

@@ -266,7 +266,7 @@ impl Invariants {
         };
         let sent = &self.channels[from * self.servers + to].sent;
         let last = sender.sent[to].checked_sub(1).and_then(|index| sent.get(index));
-        if receiver.received[from].1 > last.map_or(0, |(number, _)| *number) {
+        if receiver.received[from].1 > last.map_or_default(|(number, _)| *number) {
             let after = sent.iter_from(sender.sent[to]);
             let (number, amount) = after.copied().next().unwrap_or_default();
             let statement = format!(

@@ -59,7 +59,7 @@ impl<'a> Readings<'a> {
     /// How many of a subject's requests or attempts ended like this.
     pub fn ended_with(&self, subject: Subject, outcome: Outcome, period: Period) -> u64 {
         let both = self.watch.ledger.account(subject, self.plan).zip(self.window(period));
-        both.map_or(0, |(account, window)| account.series.totals(&window).ended_with(outcome))
+        both.map_or_default(|(account, window)| account.series.totals(&window).ended_with(outcome))
     }
 
     /// The share of a part's workers that did its own work rather than wait for calls.

@@ -170,7 +170,7 @@ impl Actor<Node> for Client {
 
     fn heap_size(&self, _: Option<&Self>) -> usize {
         size_of_val(&*self.queue)
-            + self.transaction.as_ref().map_or(0, |it| size_of_val(&*it.steps))
+            + self.transaction.as_ref().map_or_default(|it| size_of_val(&*it.steps))
     }
 }
 

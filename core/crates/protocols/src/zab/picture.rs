@@ -98,7 +98,7 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
 fn epochs(view: &View, past: &Past, id: NodeId) -> Part {
     let [accepted, current] = match server(view, id) {
         Some(server) => [server.log.accepted_epoch, server.log.current_epoch],
-        None => EPOCHS.map(|track| past.state(track, id).map_or(0, |it| it.colour)),
+        None => EPOCHS.map(|track| past.state(track, id).map_or_default(|it| it.colour)),
     };
     let text =
         if accepted > current { format!("{current} → {accepted}") } else { current.to_string() };

@@ -102,7 +102,7 @@ impl Actor<Node> for Client {
             )
             .field("token", token.as_deref().unwrap_or("none"))
             .field("watches", self.session.watches.len())
-            .field("workers", self.workers.as_ref().map_or(0, |(workers, _)| workers.len()))
+            .field("workers", self.workers.as_ref().map_or_default(|(workers, _)| workers.len()))
     }
 }
 

@@ -137,7 +137,7 @@ pub(crate) fn describe(view: &StageView) -> String {
 }
 
 fn label(message: &MessageView, declaration: &Declaration) -> Chip {
-    let kind = declaration.messages.get(usize::from(message.kind)).map_or("", |it| it.label);
+    let kind = declaration.messages.get(usize::from(message.kind)).map_or_default(|it| it.label);
     match (message.sign, message.number) {
         (Symbol::Carry | Symbol::Stored, index @ 1..) => {
             Chip::outlined(format_args!("{kind} {index}"))

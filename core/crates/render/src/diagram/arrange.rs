@@ -258,7 +258,7 @@ fn ring(area: Area, servers: usize) -> Places {
     let centres: Vec<Point> =
         units.iter().map(|(dx, dy)| (x + dx * horizontal, y + dy * vertical)).collect();
     // In a short area, neighbours and their timers must still not overlap.
-    let gaps = centres.windows(2).map(|pair| crate::plane::distance(pair[0], pair[1]));
+    let gaps = centres.array_windows().map(|&[one, next]| crate::plane::distance(one, next));
     let radius = gaps.fold(radius, |radius, gap| radius.min(gap / 2.6));
     (centres, radius)
 }

@@ -239,7 +239,7 @@ impl Scene<'_> {
     }
 
     pub(super) fn epoch_at(&self, node: usize, time_us: u64) -> u64 {
-        self.span_at(node, time_us).map_or(0, |span| span.epoch)
+        self.span_at(node, time_us).map_or_default(|span| span.epoch)
     }
 
     /// Whether a node's lane is drawn as a bar at a time. Arrows then end at the bar's edge.

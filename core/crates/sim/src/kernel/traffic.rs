@@ -89,7 +89,7 @@ impl Traffic {
 
     /// How many messages of a kind have been sent on a link.
     pub fn count(&self, from: u16, to: u16, kind: u8) -> u32 {
-        self.rows.get(self.probe(key(from, to, kind))).map_or(0, |row| row.count)
+        self.rows.get(self.probe(key(from, to, kind))).map_or_default(|row| row.count)
     }
 
     /// How many messages have been sent on all links: of one kind, or of all kinds.

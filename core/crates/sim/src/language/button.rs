@@ -194,7 +194,7 @@ fn with_line(text: &str, added: &str) -> String {
 fn is_removed(source: &str, kind: &Kind, start: &str) -> bool {
     let words = source.split_whitespace().collect::<Vec<_>>().join(" ");
     let is_in_word = |rest: &str| {
-        rest.strip_prefix(['-', '_']).unwrap_or(rest).starts_with(char::is_alphanumeric)
+        rest.trim_prefix(['-', '_']).starts_with(char::is_alphanumeric)
     };
     let is_removable =
         matches!(kind, Kind::At { .. } | Kind::When { .. } | Kind::Fate { .. } | Kind::Design(_));

@@ -18,8 +18,8 @@ pub fn shorten(text: &str, max: usize) -> String {
     if text.chars().nth(max).is_none() {
         return text.to_string();
     }
-    let head = text.char_indices().nth(max / 2).map_or(0, |(at, _)| at);
-    let tail = text.char_indices().nth_back(max / 2 - 1).map_or(0, |(at, _)| at);
+    let head = text.char_indices().nth(max / 2).map_or_default(|(at, _)| at);
+    let tail = text.char_indices().nth_back(max / 2 - 1).map_or_default(|(at, _)| at);
     format!("{}…{}", text.get(..head).unwrap_or(""), text.get(tail..).unwrap_or(""))
 }
 

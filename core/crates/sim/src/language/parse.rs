@@ -191,7 +191,7 @@ fn line(number: u32, source: &str, dialect: Dialect) -> ParseResult<Line> {
 pub(crate) fn kind(cursor: &mut Cursor) -> ParseResult<Kind> {
     let location = cursor.location();
     cursor.offer(Offer::Statement);
-    let first = cursor.peek(0).map_or("", |token| token.raw);
+    let first = cursor.peek(0).map_or_default(|token| token.raw);
     if ["/*", "--", ";", "%", "<!"].iter().any(|marker| first.starts_with(marker)) {
         let message = "a comment cannot begin like this.";
         return Err(cursor.error(location, message, "Begin each line of a comment with #."));

@@ -82,7 +82,7 @@ impl Scenario {
 /// Parses a line of the program. Returns `None` for any other line.
 pub(crate) fn read(source: &str) -> Option<Kind> {
     let code = source.trim_start_matches(is_blank).strip_prefix(BAR)?;
-    let code = code.strip_prefix(' ').unwrap_or(code).trim_end_matches('\r');
+    let code = code.trim_prefix(' ').trim_end_matches('\r');
     Some(Kind::Program(code.into()))
 }
 

@@ -48,7 +48,7 @@ impl Cursor<'_> {
         let is_bare = number.raw.ends_with(|c: char| c.is_ascii_digit());
         let unit = self.peek(k + 1).filter(|unit| is_bare && is_unit(unit.raw));
         Some(Quantity {
-            text: format!("{}{}", number.raw, unit.map_or("", |unit| unit.raw)),
+            text: format!("{}{}", number.raw, unit.map_or_default(|unit| unit.raw)),
             location: number.location.to(unit.unwrap_or(number).location),
             spaced: unit.is_some(),
         })
@@ -78,7 +78,7 @@ impl Cursor<'_> {
     fn duration(&mut self, what: &str, sign: &str, unit: &str) -> ParseResult<(u64, Quantity)> {
         let quantity =
             self.quantity(0, is_time_unit).ok_or_else(|| self.expected(what, TIME_HINT))?;
-        let text = quantity.text.strip_prefix(sign).unwrap_or(&quantity.text);
+        let text = quantity.text.trim_prefix(sign);
         let unit = if split_unit(text).1.is_empty() { unit } else { "" };
         match parse_duration(&format!("{text}{unit}")) {
             Ok(us) => {
@@ -133,7 +133,7 @@ impl Cursor<'_> {
         }
         let is_range = self.peek(1).is_some_and(|token| token.kind == TokenKind::Dots);
         let end = self.quantity(2, is_time_unit).filter(|_| is_range);
-        let unit = end.as_ref().map_or("", |end| split_unit(&end.text).1);
+        let unit = end.as_ref().map_or_default(|end| split_unit(&end.text).1);
         let (low, first) = self.duration_at_least(what, min_us, unit)?;
         if !self.take(TokenKind::Dots) {
             return Ok(Range { low, high: low });
@@ -238,7 +238,7 @@ pub fn span_us(word: &str) -> Option<u64> {
 
 /// A number or time of any size in millionths (of a µs, for a time), and whether it is a time.
 pub(crate) fn magnitude(word: &str) -> Option<(i128, bool)> {
-    let (number, unit) = split_unit(word.strip_prefix(['+', '-']).unwrap_or(word));
+    let (number, unit) = split_unit(word.trim_prefix(['+', '-']));
     let (factor, digits) = if unit.is_empty() { (1, 0) } else { unit_of_time(unit)? };
     let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
     let millionths = i128::from(whole.parse::<u64>().ok()?) * 1_000_000

@@ -96,7 +96,7 @@ pub(crate) fn scenario(
         design,
         nodes: if has_syntax_error("nodes") { None } else { Some(nodes) },
         clients: if has_syntax_error("client") { None } else { Some(clients.collect()) },
-        services: declaration.map_or(Vec::new(), |declaration| {
+        services: declaration.map_or_default(|declaration| {
             super::services::names(declaration, lines.iter().map(|line| &line.statement.kind))
         }),
     };
@@ -200,7 +200,7 @@ fn validate_questions(lines: &[Line], errors: &mut Vec<Diagnostic>) {
             Mention::Question(answers) => {
                 asked.extend(answers.iter().map(String::as_str));
                 if !is_confirmed(answers) {
-                    let first = answers.first().map_or("", String::as_str);
+                    let first = answers.first().map_or_default(String::as_str);
                     let hint =
                         format!("For example: when leader say \"...\" bears out \"{first}\"");
                     let message = "no caption confirms an answer to this question.";
@@ -433,7 +433,7 @@ fn validate_operation(
             Argument::Value => " [VALUE]",
         });
     }
-    let keys = known.arguments.iter().rposition(|a| *a == Argument::Key).map_or(0, |k| k + 1);
+    let keys = known.arguments.iter().rposition(|a| *a == Argument::Key).map_or_default(|k| k + 1);
     let message = if call.arguments.len() < keys {
         format!("{} needs a key.", known.name)
     } else if call.arguments.len() > known.arguments.len() {

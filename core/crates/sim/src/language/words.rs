@@ -124,7 +124,7 @@ pub(crate) fn keywords(table: &[Keyword]) -> Vec<&'static str> {
 
 /// The usage example for a keyword, or an empty string if the table does not have it.
 pub(crate) fn usage_of(table: &[Keyword], word: &str) -> &'static str {
-    table.iter().find(|keyword| keyword.word == word).map_or("", |keyword| keyword.usage)
+    table.iter().find(|keyword| keyword.word == word).map_or_default(|keyword| keyword.usage)
 }
 
 /// The [key](Name) of the node with a name that [`NodeName::parse`] accepts.

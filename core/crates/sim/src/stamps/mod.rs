@@ -196,7 +196,7 @@ impl Stamps {
             }
         }
         let step = self.steps.len() as u32;
-        let rank = previous.map_or(0, |previous| previous.rank) + 1;
+        let rank = previous.map_or_default(|previous| previous.rank) + 1;
         let sent = if sender.is_some() { sent } else { NONE };
         let node = event.node;
         self.store_vector(node, rank, sender.map(|(step, _)| step));

@@ -96,7 +96,7 @@ impl Stamps {
         let mut chain_from_node: Vec<Option<u32>> = alloc::vec![None; self.timelines.len()];
         chain_from_node[self.steps[b as usize].node.index()] = Some(NONE);
         let length =
-            |links: &[ChainLink], link: u32| links.get(link as usize).map_or(0, |l| l.length);
+            |links: &[ChainLink], link: u32| links.get(link as usize).map_or_default(|l| l.length);
         for index in (a..=b).rev() {
             let step = &self.steps[index as usize];
             let own = chain_from_step.get((index - a) as usize).copied().unwrap_or(NONE);

@@ -55,7 +55,7 @@ impl World {
             }
             Input::Failed(from) => (event.what, event.a) = (TraceEventKind::Failed, from.0 as u32),
             Input::Order { place: index } => {
-                let command = self.kernel.orders.get(index as usize).map_or(0, |(it, _)| *it);
+                let command = self.kernel.orders.get(index as usize).map_or_default(|(it, _)| *it);
                 (event.what, event.sub) = (TraceEventKind::Told, command);
                 self.note_if_ignored(index as usize);
             }

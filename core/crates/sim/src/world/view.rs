@@ -159,7 +159,7 @@ impl<P: Protocol> WorldView<'_, P> {
 
     /// The same for a sentence: "in 43 ms". Empty if the timer is not going to fire.
     pub fn due_in(&self, id: NodeId, timer: TimerOf<P>) -> String {
-        self.due_us(id, timer).map_or(String::new(), |due_us| self.time_until(due_us))
+        self.due_us(id, timer).map_or_default(|due_us| self.time_until(due_us))
     }
 
     /// How far off a virtual time is, for a sentence: "in 43 ms".

@@ -144,8 +144,8 @@ impl Gauges {
                 .map(|(it, metric)| Gauge::new(design, it, metric, chosen.unwrap_or(Cover::Run))),
         );
         let phases = all.len();
-        for pair in phase_ends(source, period_us).windows(2) {
-            let cover = Cover::Between(pair[0], pair[1]);
+        for &[one, next] in phase_ends(source, period_us).array_windows() {
+            let cover = Cover::Between(one, next);
             all.extend(
                 PHASE_METRICS.map(|metric| Gauge::new(design, Subject::Whole, metric, cover)),
             );
@@ -412,7 +412,7 @@ impl Target {
     fn relief(&self, seen: &Observation) -> u64 {
         let [before, limit] = [self.observed, self.limit].map(|it| self.badness(it));
         let gain =
-            self.judged_value(seen).map_or(0, |value| before.saturating_sub(self.badness(value)));
+            self.judged_value(seen).map_or_default(|value| before.saturating_sub(self.badness(value)));
         (gain.saturating_mul(100) / before.saturating_sub(limit).max(1)).min(100)
     }
 
@@ -470,7 +470,7 @@ impl Problem {
             .zip(latest.first())
             .is_some_and(|(own, last)| *last > own * 3 / 2 + 2 * GROWTH_MIN)
             && latest.len() > 1
-            && latest.windows(2).all(|pair| pair[0] >= pair[1] + GROWTH_MIN)
+            && latest.array_windows().all(|&[one, next]| one >= next + GROWTH_MIN)
     }
 
     /// Whether a run misses any goal that the unchanged scenario meets.
@@ -570,7 +570,7 @@ impl Problem {
     /// How much of the way to its limit the most serious measurement has come, in percent.
     pub fn relief(&self, seen: &Observation) -> u64 {
         let first = self.targets.first().filter(|_| seen.cut_short.is_none());
-        first.map_or(0, |it| it.relief(seen))
+        first.map_or_default(|it| it.relief(seen))
     }
 
     /// What is wrong, as a clause.

@@ -195,7 +195,7 @@ fn value_before(design: &Design, change: &Assignment) -> u64 {
     let part = design.part_named(&change.target.part.text).or(part);
     match (part, change.target.callee.as_ref().and_then(|it| design.part_named(&it.text))) {
         (Some(from), Some(to)) => design.call_setting(from, to, change.setting),
-        (part, _) => part.map_or(0, |it| design.parts[it].get(change.setting)),
+        (part, _) => part.map_or_default(|it| design.parts[it].get(change.setting)),
     }
 }
 

@@ -61,7 +61,7 @@ impl<P: Explored> StateSpace<P> {
         let (server, sent) = (execution.server, execution.sent);
         let node = server.node;
         let (observations, broken) = (execution.observations, execution.broken);
-        let epoch = server.process.as_ref().map_or(0, |process| process.status().epoch);
+        let epoch = server.process.as_ref().map_or_default(|process| process.status().epoch);
         let to = self.intern_server(server);
         let sends =
             sent.into_iter().map(|(to, message)| self.intern_packet(node, to, message)).collect();

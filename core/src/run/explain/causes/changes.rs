@@ -86,7 +86,7 @@ fn inner_changes(name: &str, before: &str, after: &str) -> Vec<String> {
     let mut parts: Vec<String> = Vec::new();
     for (path, value) in &new {
         let was = old.iter().find(|it| it.0 == *path && it.1 != *value && !path.is_empty());
-        let [was, value] = [was.map_or("", |it| it.1), value].map(|it| shorten(it, VALUE_MAX));
+        let [was, value] = [was.map_or_default(|it| it.1), value].map(|it| shorten(it, VALUE_MAX));
         parts.extend((!was.is_empty()).then(|| format!("{name}.{path}: {was} → {value}")));
     }
     let key_of = |path: &str| String::from(path.split('.').next().unwrap_or_default());
@@ -132,7 +132,7 @@ pub(in crate::run::explain) fn part(FieldChange { name, before, after }: &FieldC
 
 /// The items of a list, a set or a map. Any other value is one item.
 fn items(value: &str) -> Vec<&str> {
-    let inner = value.strip_prefix(['[', '{']).and_then(|it| it.strip_suffix([']', '}']));
+    let inner = value.strip_circumfix(['[', '{'], [']', '}']);
     let mut depth = 0;
     let is_between = |letter: char| {
         depth += i32::from("([{".contains(letter)) - i32::from(")]}".contains(letter));

@@ -61,7 +61,7 @@ pub(super) fn choose<'a>(
         chooser.add_as(*id, sentence.clone(), String::new());
     }
     let parting = run.parting_from_correct(failure.last_cause);
-    chooser.add_bug(past, parting.as_ref().map_or(0, |it| it.first_effect));
+    chooser.add_bug(past, parting.as_ref().map_or_default(|it| it.first_effect));
     let untold = failure.cited.iter().filter(|&&id| !failure.has_sentence_for(id));
     untold.for_each(|&id| chooser.add_cited(id));
     for id in instants::cited(run, &chooser.phrases, failure, past) {
@@ -169,7 +169,7 @@ impl<'a> Chooser<'a> {
             let is_read = matches!(operation.request.split(' ').next(), Some("read" | "get"));
             is_read.then_some((&operation.request, &operation.answer))
         };
-        let name = |step: &Step| step.node.map_or("", |it| self.phrases.name(it.0));
+        let name = |step: &Step| step.node.map_or_default(|it| self.phrases.name(it.0));
         let mut steps = core::mem::take(&mut self.steps).into_iter().peekable();
         while let Some(mut step) = steps.next() {
             let mut others = Vec::new();
@@ -214,7 +214,7 @@ impl<'a> Chooser<'a> {
         let told = shown.filter(|it| it.1.what == Kind::Told);
         let changed = match (told, fault.event) {
             (Some((id, it)), _) => changes::of(self.run, id, &it),
-            (_, line) => line.map_or_else(String::new, |id| changes::unsynced(self.run, id)),
+            (_, line) => line.map_or_default(|id| changes::unsynced(self.run, id)),
         };
         let under = format!("{changed} {}", fault.need.sentence()).trim().into();
         let step = Step { event: fault.shown_at, node, text, under, fault: Some(fault) };

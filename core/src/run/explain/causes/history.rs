@@ -21,7 +21,7 @@ pub(super) fn with_faults(
     for fault in faults.iter().filter(|it| it.need == Need::Necessary && !it.is_staged()).take(room)
     {
         let mut step = CauseStep::default();
-        step.time_us = fault.event.and_then(|id| run.trace.get(id)).map_or(0, |it| it.time_us);
+        step.time_us = fault.event.and_then(|id| run.trace.get(id)).map_or_default(|it| it.time_us);
         step.text = Phrases::new(run).fault(&fault.action, &fault.nodes, None);
         (step.under, step.necessary_line) = (fault.need.sentence().into(), Some(fault.line));
         let has_lane = |node: &u16| history.lanes.iter().any(|(lane, _)| lane == node);

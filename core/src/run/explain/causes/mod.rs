@@ -239,7 +239,7 @@ impl Run {
             causes.steps.push(step);
         };
         for choice::Step { event, node, text, under, fault } in steps {
-            let time_us = event.and_then(|id| self.trace.get(id)).map_or(0, |it| it.time_us);
+            let time_us = event.and_then(|id| self.trace.get(id)).map_or_default(|it| it.time_us);
             let line = fault.filter(|it| it.need == Need::Necessary).map(|it| it.line);
             push(event, time_us, node, (text, under), line);
         }

@@ -175,7 +175,7 @@ impl NodeHistories {
     fn idle_timers(&self, node: usize) -> String {
         let half_us = self.period.start.midpoint(self.period.end);
         let last_us = self.last_timers_us[node].filter(|&time_us| time_us < half_us);
-        last_us.map_or_else(String::new, |it| format!(" (no timer since {})", instant_text(it)))
+        last_us.map_or_default(|it| format!(" (no timer since {})", instant_text(it)))
     }
 
     /// Whether any field is still changing at the deadline.

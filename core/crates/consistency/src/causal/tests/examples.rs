@@ -1,5 +1,6 @@
 //! The histories with which Bouajjani et al. 2017 separate the models, and other small examples.
 
+use core::assert_matches;
 use super::super::{Action, Convergence, History, Model, Op, Pattern, Verdict, check, converged};
 use alloc::string::ToString;
 use alloc::vec::Vec;
@@ -119,7 +120,7 @@ fn duplicate_writes_are_rejected_and_a_spent_budget_gives_unknown() {
 fn convergence_compares_the_final_reads() {
     // The operations are in time order here: each line happens after the one before it.
     let differ = converged(&history(&["wx1", "wx2", "rx1", "rx2"]));
-    assert!(matches!(&differ, Convergence::Differs { ops: (2, 3), .. }), "{differ:?}");
+    assert_matches!(&differ, Convergence::Differs { ops: (2, 3), .. }, "{differ:?}");
     let agree = converged(&history(&["wx1", "rx0", "wx2", "rx2", "rx1 rx2"]));
     assert_eq!(agree, Convergence::Agrees { keys: 1 });
     assert_eq!(converged(&history(&["wx1", "rx1"])), Convergence::NothingToCompare);

@@ -25,7 +25,7 @@ pub fn of_register<V: Ord + ?Sized>(start: Option<&V>, touches: &[Touch<V>]) -> 
     let mut values: Vec<(Option<&V>, u32)> = written.zip(1..).collect();
     values.push((start, Effect::START));
     values.sort_unstable();
-    if values.windows(2).any(|pair| pair[0].0 == pair[1].0) {
+    if values.array_windows().any(|[one, next]| one.0 == next.0) {
         return None;
     }
     let number = |value: &Option<&V>| {

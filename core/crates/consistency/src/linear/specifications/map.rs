@@ -175,7 +175,7 @@ impl<K: Datum> Specification for Map<K> {
     }
 
     fn weight(&self, state: &Option<String>) -> usize {
-        state.as_ref().map_or(0, String::capacity)
+        state.as_ref().map_or_default(String::capacity)
     }
 }
 

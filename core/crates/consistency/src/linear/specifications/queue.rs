@@ -141,7 +141,7 @@ impl<V: Datum> Specification for Queue<V> {
         });
         let mut values: Vec<&V> = entered.collect();
         values.sort_unstable();
-        if values.windows(2).any(|pair| pair[0] == pair[1]) {
+        if values.array_windows().any(|[one, next]| one == next) {
             return None;
         }
         let number = |value: &V| {

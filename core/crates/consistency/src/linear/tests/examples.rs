@@ -1,5 +1,6 @@
 //! Small histories whose verdicts can be checked by inspection.
 
+use core::assert_matches;
 use super::super::*;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -207,7 +208,7 @@ fn a_search_stops_at_its_budget_and_resumes_when_it_is_raised() {
     let steps = Budget { steps: 500, ..Budget::default() };
     assert_eq!(check(NIL, history(&rows), steps), Verdict::Unknown { steps: 500 });
     let bytes = Budget { bytes: 20_000, ..Budget::default() };
-    assert!(matches!(check(NIL, history(&rows), bytes), Verdict::Unknown { steps: 1.. }));
+    assert_matches!(check(NIL, history(&rows), bytes), Verdict::Unknown { steps: 1.. });
     let mut search = Search::new(NIL, history(&rows), steps);
     while matches!(search.advance(7), Progress::Working { .. }) {}
     search.raise(Budget::default());

@@ -1,6 +1,7 @@
 //! Checks that, on histories with unique values, the fast path reports exactly what the search
 //! does.
 
+use core::assert_matches;
 use super::super::*;
 use super::objects::Random;
 use crate::test_seeds::random_seeds;
@@ -149,7 +150,7 @@ fn agree<S>(
         }
         let verdict =
             verdict(&mut Search::new(Searched(specification.clone()), alone, Budget::default()));
-        assert!(matches!(verdict, Verdict::Violated(_)), "{name} {seed}: {:?}", quick.shrunk);
+        assert_matches!(verdict, Verdict::Violated(_), "{name} {seed}: {:?}", quick.shrunk);
     }
     assert!(bad * 20 > seeds && bad * 20 < seeds * 19, "{name}: {bad} of {seeds} are bad");
 }

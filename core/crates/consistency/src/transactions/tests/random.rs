@@ -40,7 +40,7 @@ fn history(seed: u64, lists: bool) -> History {
             _ => Outcome::Ok,
         };
         time += 1 + draws.below(3);
-        let called = time.max(free.get(&process).map_or(0, |free| free + 1));
+        let called = time.max(free.get(&process).map_or_default(|free| free + 1));
         let returned = called + draws.below(6);
         // Some clients stop after a transaction with an unknown outcome.
         let process = match outcome {
@@ -95,7 +95,7 @@ fn history(seed: u64, lists: bool) -> History {
             let later: Vec<(u32, Vec<i64>)> = store
                 .iter()
                 .map(|(key, list)| {
-                    let fresh = list.len() - old.get(key).map_or(0, |list| list.len());
+                    let fresh = list.len() - old.get(key).map_or_default(|list| list.len());
                     (*key, list[list.len() - fresh..].to_vec())
                 })
                 .collect();

@@ -1,6 +1,7 @@
 //! Long histories from stores that implement their isolation level correctly. The search must never
 //! refute them, and should nearly always find a version order within its budget.
 
+use core::assert_matches;
 use super::super::{History, Model, Op, Outcome, Transaction};
 use super::check;
 use super::random::Draws;
@@ -78,5 +79,5 @@ fn a_correct_store_is_never_refuted() {
         assert!(keys > 50 || report.allows(Model::StrictSerializable) == is_strict, "seed {seed}");
     }
     // Without real-time constraints, the search occasionally runs out of budget.
-    assert!(matches!(undecided[..], [] | [(_, Model::Serializable)]), "{undecided:?}");
+    assert_matches!(undecided[..], [] | [(_, Model::Serializable)], "{undecided:?}");
 }

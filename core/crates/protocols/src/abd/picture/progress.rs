@@ -118,7 +118,7 @@ impl<'a> Progress<'a> {
 
 fn colour(completed: &[Point], operation: &Operation) -> u64 {
     let point = completed.iter().find(|it| Some(it.time_us) == operation.returned_us);
-    point.map_or(0, |it| it.dot.colour)
+    point.map_or_default(|it| it.dot.colour)
 }
 
 /// The clients' operations, each in the colour of its tag.
@@ -126,6 +126,6 @@ pub(super) fn history(view: &View, past: &Past) -> Lanes {
     let completed: Vec<_> = view.clients().map(|id| (id, past.points(COMPLETED, id))).collect();
     Lanes::history(view, |operation| {
         let own = completed.iter().find(|(id, _)| *id == operation.id.client);
-        own.map_or(0, |(_, points)| colour(points, operation))
+        own.map_or_default(|(_, points)| colour(points, operation))
     })
 }

@@ -21,7 +21,7 @@ fn cell(progress: &Progress, replica: usize) -> Part {
             (value, "replied")
         }
         (value, Some(update)) if has_acked => {
-            let old = value.map_or(String::new(), |value| format!("{} → ", value.text));
+            let old = value.map_or_default(|value| format!("{} → ", value.text));
             (Chip::held(old + &update.text).colour(update.colour), "written back")
         }
         (Some(value), update) if progress.is_read || update.is_none() => (value, "replied"),

@@ -21,7 +21,7 @@ fn client(view: &View, past: &Past, id: NodeId) -> Part {
             .wrong_if(violation_at(view, id, time_us).is_some()),
         None if progress.is_open => {
             let missing = usize::from(needed).saturating_sub(progress.count());
-            let colour = progress.update.as_ref().map_or(0, |update| update.colour);
+            let colour = progress.update.as_ref().map_or_default(|update| update.colour);
             Chip::pending(format!("needs {missing} more")).colour(colour)
         }
         None => Chip::outlined("gave up"),

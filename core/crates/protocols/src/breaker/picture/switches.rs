@@ -27,7 +27,7 @@ fn switch_name(view: &View, (target, id): (Target, NodeId)) -> String {
 fn switch(view: &View, node: (Target, NodeId), is_subject: bool) -> Part {
     let phase = breaker(view, node.0).map(Breaker::phase);
     let absent = if view.process(SHOWN).is_some() { "off" } else { "down" };
-    let open = phase.map_or(0, |phase| [0, 5, 2][phase as usize]);
+    let open = phase.map_or_default(|phase| [0, 5, 2][phase as usize]);
     let (switch, word) =
         (Part::switch(open, 5).named(switch_name(view, node)), phase.map_or(absent, Phase::word));
     match is_subject {

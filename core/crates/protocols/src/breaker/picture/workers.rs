@@ -14,7 +14,7 @@ const WORKERS_MAX: usize = 40;
 const WAITS: [&str; 3] = ["db", "pay", "rec"];
 
 fn chip(held: Held) -> Chip {
-    Chip::settled(held.calling.map_or("", |it| WAITS[it]))
+    Chip::settled(held.calling.map_or_default(|it| WAITS[it]))
         .colour(COLOURS[usize::from(held.request.route)])
 }
 

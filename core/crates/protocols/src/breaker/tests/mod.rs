@@ -2,6 +2,7 @@
 
 mod picture;
 
+use core::assert_matches;
 use super::declare::{Invariant, Rule};
 use super::{CircuitBreaker, Node};
 use crate::common::traffic::service::testing::run_until;
@@ -63,9 +64,9 @@ fn isolation_is_not_judged_once_a_dependency_has_held_every_worker_without_a_bul
         ));
         run.world().judgement(Invariant::Isolation.index(), run.time_us())
     };
-    assert!(matches!(isolation(""), Judgement::Holds(_)));
+    assert_matches!(isolation(""), Judgement::Holds(_));
     for lines in ["at 0s set bulkhead 0", "at 0s set bulkhead 4", "at 1s set bulkhead 0"] {
-        assert!(matches!(isolation(lines), Judgement::NotJudged(_)), "{lines}");
+        assert_matches!(isolation(lines), Judgement::NotJudged(_), "{lines}");
     }
 }
 

@@ -225,7 +225,7 @@ fn arrow(view: &View, from: NodeId, to: NodeId) -> Option<Connector> {
         Report::Heard(_) if is_brief(view) && from != COMMANDER && !is_traitor(view, from) => {
             return None;
         }
-        Report::Coming(order) => Chip::pending("").colour(order.map_or(0, colour)),
+        Report::Coming(order) => Chip::pending("").colour(order.map_or_default(colour)),
         Report::Heard(Heard::Order(it) | Heard::Forged(it)) => Chip::held("").colour(colour(it)),
         Report::Heard(Heard::Nothing) => Chip::outlined(""),
         Report::Heard(Heard::Missing) => Chip::faulty(""),

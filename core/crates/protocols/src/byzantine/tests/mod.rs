@@ -2,6 +2,7 @@
 
 mod picture;
 
+use core::assert_matches;
 use crate::testing::{field, play, violated};
 use alloc::format;
 use alloc::string::String;
@@ -72,7 +73,7 @@ fn can_win(generals: u32, traitor: u32, settings: &str) -> bool {
     let bounds = Bounds { requests: 0, ..Bounds::default() };
     let mut search = begin(&text, 0, &bounds, None).expect("it can be explored");
     search.advance(1_000_000);
-    assert!(matches!(search.outcome(), Outcome::Clean | Outcome::Violated(_)), "{text}");
+    assert_matches!(search.outcome(), Outcome::Clean | Outcome::Violated(_), "{text}");
     assert!(search.count().states > 3, "{text}");
     *search.outcome() != Outcome::Clean
 }

@@ -26,7 +26,7 @@ struct Versions {
 
 impl Versions {
     fn stored_version(&self) -> u64 {
-        self.stored.back().map_or(0, |&(version, _)| version)
+        self.stored.back().map_or_default(|&(version, _)| version)
     }
 
     fn acknowledged_after(&self, version: u64) -> Option<&Value> {
@@ -146,7 +146,7 @@ impl Invariants {
             );
         }
         let next = known.stored.partition_point(|&(version, _)| version <= value.version);
-        let stale_us = known.stored.get(next).map_or(0, |&(_, since_us)| now_us - since_us);
+        let stale_us = known.stored.get(next).map_or_default(|&(_, since_us)| now_us - since_us);
         let ttl_us = self.lifetimes[cache.index()].longest_us();
         if stale_us > ttl_us {
             let (stale, ttl) = (rounded(stale_us), rounded(ttl_us));
@@ -186,7 +186,7 @@ impl Invariants {
     }
 
     fn stored_version(&self, key: &str) -> u64 {
-        self.keys.get(key).map_or(0, Versions::stored_version)
+        self.keys.get(key).map_or_default(Versions::stored_version)
     }
 }
 

@@ -28,7 +28,7 @@ impl<T> Default for Unanswered<T> {
 
 impl<T> Unanswered<T> {
     fn insert(&mut self, sender: NodeId, id: u64, request: T) {
-        let place = self.order.last_key_value().map_or(0, |(last, _)| last + 1);
+        let place = self.order.last_key_value().map_or_default(|(last, _)| last + 1);
         self.order.insert(place, (sender, id));
         self.requests.insert((sender, id), (request, place));
         if self.order.len() > UNANSWERED_MAX

@@ -75,7 +75,7 @@ fn address(reply: &Reply, fill: Fill) -> Chip {
 }
 
 fn short_name(name: &str) -> String {
-    shortened(name.strip_suffix(".example.com").unwrap_or(name), TEXT_MAX)
+    shortened(name.trim_suffix(".example.com"), TEXT_MAX)
 }
 
 /// Tenths of a second matter only for short times.

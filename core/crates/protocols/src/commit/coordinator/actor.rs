@@ -86,7 +86,7 @@ impl Actor<Node> for Coordinator {
     }
 
     fn inspect(&self) -> Inspection<Timer> {
-        let state = State::at(self.status().state).map_or("", |state| state.row().name);
+        let state = State::at(self.status().state).map_or_default(|state| state.row().name);
         Inspection { arc: Some(Timer::Timeout), ..Inspection::default() }
             .field("state", state)
             .field("unfinished", self.memory.active.len())
@@ -97,7 +97,7 @@ impl Actor<Node> for Coordinator {
             let later = later.and_then(|it| it.replica.as_ref()).map(|it| &it.raft);
             Actor::<raft::Node>::heap_size(&replica.raft, later)
         };
-        size_of_val(&*self.memory.ledger.rows) + self.replica.as_deref().map_or(0, of_raft)
+        size_of_val(&*self.memory.ledger.rows) + self.replica.as_deref().map_or_default(of_raft)
     }
 }
 

@@ -90,7 +90,7 @@ pub(super) fn messages(view: &View, past: &Past) -> Lanes {
     let mut lanes = lanes(view, past, lane);
     // The messages name the transaction.
     for span in lanes.iter_mut().flat_map(|lane| &mut lane.spans) {
-        span.chip.text.drain(..span.chip.text.find(' ').map_or(0, |at| at + 1));
+        span.chip.text.drain(..span.chip.text.find(' ').map_or_default(|at| at + 1));
     }
     Lanes::new("", "").lanes(lanes).messages(kinds.map(|kind| kind.index()))
 }

@@ -139,7 +139,7 @@ pub(crate) fn rivals_note(rivals: &[NodeId]) -> Option<Note> {
 /// Notes whether two clients think that they hold the same lock, given every client's locks.
 pub(crate) fn observe_overlap(history: &mut History, mut locks: Vec<Text>) {
     locks.order();
-    let overlaps = locks.windows(2).any(|pair| pair[0] == pair[1]);
+    let overlaps = locks.array_windows().any(|[one, next]| one == next);
     history.state(OVERLAP.0, OVERLAP.1, overlaps.then(|| Chip::plain("both think they hold it")));
 }
 

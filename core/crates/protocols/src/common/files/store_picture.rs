@@ -44,7 +44,7 @@ pub(crate) struct Store<'a> {
 impl Store<'_> {
     pub fn observe(&self, decision: Option<Decision>, history: &mut History) {
         let Some(storage) = self.storage else { return };
-        let writer = storage.shown().1.last().map_or(0, |(token, _)| token.0);
+        let writer = storage.shown().1.last().map_or_default(|(token, _)| token.0);
         for (name, file) in storage.files() {
             let (token, contents) = (file.highest(), file.peek());
             let chip = match self.checks {

@@ -32,7 +32,7 @@ impl<M: Clone> Channels<M> {
 
     /// Allocates the sequence number, from 1, of the next message to this process.
     pub fn next_to(&mut self, to: usize) -> u64 {
-        self.ends.get_mut(to).map_or(0, |end| {
+        self.ends.get_mut(to).map_or_default(|end| {
             end.sent += 1;
             end.sent
         })

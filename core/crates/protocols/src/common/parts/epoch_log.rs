@@ -20,7 +20,7 @@ pub struct Entry {
 impl Entry {
     /// Its approximate size on the wire, in bytes.
     pub fn bytes(&self) -> usize {
-        16 + self.command.as_ref().map_or(0, |(_, command)| command.bytes())
+        16 + self.command.as_ref().map_or_default(|(_, command)| command.bytes())
     }
 }
 
@@ -116,7 +116,7 @@ impl Log {
         let cell = |(index, entry): (u64, &Entry)| Cell {
             epoch: entry.epoch,
             safety: safety(index),
-            label: entry.command.as_ref().map_or(String::new(), |(_, command)| command.short()),
+            label: entry.command.as_ref().map_or_default(|(_, command)| command.short()),
         };
         let first = self.first_of_last(most);
         Cells { first, cells: (first..).zip(self.iter_from(first)).map(cell).collect() }

@@ -56,7 +56,7 @@ impl Tail {
     }
 
     fn on_disk(past: &Past, id: NodeId) -> Tail {
-        let end = past.samples(END, id).last().map_or(0, |(_, end)| *end as u64);
+        let end = past.samples(END, id).last().map_or_default(|(_, end)| *end as u64);
         Tail::new(end, |index| past.state(track(index), id))
     }
 

@@ -60,7 +60,7 @@ pub(crate) fn observe(
         }
         return;
     };
-    let old_end = history.last_state(END, id).map_or(0, |it| it.colour);
+    let old_end = history.last_state(END, id).map_or_default(|it| it.colour);
     let discarded =
         last_indexes(old_end).filter(|index| *index > log.compacted()).filter_map(|index| {
             let old = history.last_state(track(index), id)?;
@@ -91,7 +91,7 @@ pub(crate) struct Tape {
 impl Tape {
     /// Without a log, the tape shows what was on the disk when the server went down.
     pub(crate) fn new(past: &Past, id: NodeId, log: Option<&impl ShownLog>) -> Tape {
-        let noted = |name| past.state(name, id).map_or(0, |it| it.colour);
+        let noted = |name| past.state(name, id).map_or_default(|it| it.colour);
         let (end, commit) =
             log.map_or_else(|| (noted(END), noted(COMMIT)), |log| (log.end(), log.commit()));
         let chip = |index| match log {

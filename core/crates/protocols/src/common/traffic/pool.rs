@@ -160,7 +160,7 @@ impl<Job> Pool<Job> {
         work: &Work,
         chip: impl Fn(&Job) -> Chip,
     ) -> Queue {
-        let in_use = self.workers.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
+        let in_use = self.workers.iter().rposition(Option::is_some).map_or_default(|last| last + 1);
         let workers = (0..work.workers.max(in_use)).map(|worker| self.job(worker).map(&chip));
         Queue::new(label, Some(work.queue as u64))
             .waiting(self.waiting.iter().map(&chip))

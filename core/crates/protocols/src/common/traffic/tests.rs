@@ -91,7 +91,7 @@ fn poisson_arrivals_have_the_rate_and_exponential_gaps() {
     assert!(arrivals[9_999].0.abs_diff(secs(10)) < ms(300), "{:?}", arrivals[9_999]);
     assert!(arrivals.is_sorted_by(|before, after| before.1 < after.1), "IDs must differ");
     // The share of gaps that are longer than their mean is 1/e.
-    let long = arrivals.windows(2).filter(|pair| pair[1].0 - pair[0].0 > ms(1)).count();
+    let long = arrivals.array_windows().filter(|[one, next]| next.0 - one.0 > ms(1)).count();
     assert!(long.abs_diff(3_679) < 150, "{long}");
 }
 

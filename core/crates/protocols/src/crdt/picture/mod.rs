@@ -160,7 +160,7 @@ impl Chart<'_> {
         let own = move || self.shown().filter(move |&at| self.steps[at].replica == id);
         let place = |at: usize| self.steps[at].column.saturating_sub(self.first_column);
         let held = server(self.view, id).and_then(|server| server.held_back.first());
-        let free = own().next_back().map_or(0, |at| place(at) + 1);
+        let free = own().next_back().map_or_default(|at| place(at) + 1);
         (0..self.columns).map(move |column| match (own().find(|&at| place(at) == column), held) {
             (Some(at), _) => self.card(at),
             (None, Some(update))
@@ -191,7 +191,7 @@ impl Chart<'_> {
         let is_overdraft = found.check == Invariant::Overdraft.index();
         let title = if is_overdraft { "Overdrawn" } else { "Wrong value" };
         let expected = self.view.evidence(found).expected.as_ref();
-        let text = expected.map_or(String::new(), |value| format!("It should be {value}."));
+        let text = expected.map_or_default(|value| format!("It should be {value}."));
         Some(Note::new(self.name(at), title, text).wrong_if(true))
     }
 

@@ -64,7 +64,7 @@ pub(in crate::crdt) fn observe(
         (.., count) => format!("apply {count} ops"),
     };
     let sent = view.events().get(receipt.cause as usize).filter(|_| count(Event::Update) == 0);
-    let source = sent.map_or(String::new(), |it| format!("{} {}", it.node.0, it.time_us));
+    let source = sent.map_or_default(|it| format!("{} {}", it.node.0, it.time_us));
     let object = server.store.object(&key);
     let labels = [Chip::plain(&key), Chip::plain(action), Chip::plain(source)];
     history.point(

@@ -165,7 +165,7 @@ impl Comparisons {
         };
         let is_picture_free = self.shown().is_none_or(|it| it.is_over);
         let Some((comparison, examined)) = self.open(round) else { return };
-        let level = event.map_or(0, |event| event.epoch);
+        let level = event.map_or_default(|event| event.epoch);
         match message {
             Message::Hashes(sent) => {
                 let has_children = |it: Place| {

@@ -171,7 +171,7 @@ impl Rounds {
 
     /// Whether all pairs of these servers have compared since the key last changed.
     pub fn all_among(&self, nodes: &[NodeId], key: &Text) -> bool {
-        let since = self.changed.get(key).map_or(0, |it| *it).max(self.restarted);
+        let since = self.changed.get(key).map_or_default(|it| *it).max(self.restarted);
         let pair = |a: NodeId, b: NodeId| self.done.get(&(a, b)).is_some_and(|it| *it >= since);
         nodes.iter().all(|&a| nodes.iter().all(|&b| a >= b || pair(a, b)))
     }

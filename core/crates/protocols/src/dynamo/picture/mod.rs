@@ -87,7 +87,7 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
         Message::Written(..) => Chip::outlined("ok"),
         Message::Found(_, object) => with_value("found", object, ""),
         Message::Store(_, _, object, home) => {
-            let hint = home.map_or(String::new(), |home| format!(" for {}", server_name(home)));
+            let hint = home.map_or_default(|home| format!(" for {}", server_name(home)));
             with_value("store", object, &hint)
         }
         Message::Taken(_) => Chip::outlined("ack"),

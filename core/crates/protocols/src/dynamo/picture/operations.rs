@@ -22,7 +22,7 @@ pub(super) fn value(view: &View, operation: &Operation) -> Option<Text> {
 }
 
 pub(super) fn colour(view: &View, operation: &Operation) -> u64 {
-    value(view, operation).map_or(0, |value| colour_of(&value))
+    value(view, operation).map_or_default(|value| colour_of(&value))
 }
 
 /// Whether it is a read whose reply violated a check.

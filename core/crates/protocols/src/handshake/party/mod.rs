@@ -174,7 +174,7 @@ impl Actor<Node> for Party {
     }
 
     fn heap_size(&self, _: Option<&Self>) -> usize {
-        self.session.as_ref().map_or(0, |it| it.window.counters().len() * size_of::<u64>())
+        self.session.as_ref().map_or_default(|it| it.window.counters().len() * size_of::<u64>())
     }
 }
 

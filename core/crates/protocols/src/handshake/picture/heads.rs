@@ -30,7 +30,7 @@ pub(super) fn party(view: &View, id: NodeId) -> Part {
     let is_misled = violation_of(view, Invariant::Agreement).is_some_and(|it| it.nodes == [id]);
     let peer = match (session, unproven) {
         (Some(session), _) => Chip::settled(name(session.peer))
-            .colour(session.key().map_or(0, key_colour))
+            .colour(session.key().map_or_default(key_colour))
             .wrong_if(is_misled),
         (None, Some(peer)) => Chip::pending(format!("{}?", name(peer))),
         (None, None) => Chip::pending("nobody"),

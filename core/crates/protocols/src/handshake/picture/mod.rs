@@ -37,7 +37,7 @@ fn key_colour(key: Key) -> u64 {
 fn colour(body: Body) -> u64 {
     match body {
         Body::Sealed { reader: owner, .. } | Body::Leak(owner) => colour_of(owner),
-        Body::Record(record) => record.key.map_or(0, key_colour),
+        Body::Record(record) => record.key.map_or_default(key_colour),
         Body::Offer { .. } | Body::Signed { .. } | Body::Invite(_) => 0,
     }
 }

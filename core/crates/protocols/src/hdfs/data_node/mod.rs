@@ -183,7 +183,7 @@ impl DataNode {
     }
 
     fn save(&mut self, block: BlockId, replica: Replica, cx: &mut Context<Node>) {
-        let stamp = self.replicas.get(&block).map_or(0, |it| it.stamp);
+        let stamp = self.replicas.get(&block).map_or_default(|it| it.stamp);
         cx.ensure(replica.stamp >= stamp, "a replica's generation stamp never falls");
         cx.write(Record::Replica(block, Some(replica.clone())));
         self.replicas.insert(block, replica);

@@ -122,7 +122,7 @@ impl DataNode {
     /// Nodes further down give up first, so the one just before the fault names it. The extra half
     /// leaves time for the writer to repeat a lost packet.
     fn await_ack(&mut self, block: BlockId, cx: &mut Context<Node>) {
-        let following = self.hops.get(&block).map_or(0, |it| it.rest.len() as u64);
+        let following = self.hops.get(&block).map_or_default(|it| it.rest.len() as u64);
         self.wait_for(block, self.config.timeout_us * (2 * following + 1) / 2, cx);
     }
 

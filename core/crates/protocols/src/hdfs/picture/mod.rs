@@ -71,7 +71,7 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
         Message::Corrupt { .. } => Chip::outlined("corrupt"),
         Message::Fence { .. } => Chip::outlined("length?"),
         Message::Fenced { replica, .. } => {
-            Chip::outlined(size_text(replica.map_or(0, |it| it.length)))
+            Chip::outlined(size_text(replica.map_or_default(|it| it.length)))
         }
         Message::Truncate { length, .. } => Chip::held(format!("keep {}", size_text(*length))),
         Message::Recovered(_) => Chip::outlined("recovered"),

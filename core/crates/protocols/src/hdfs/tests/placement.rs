@@ -1,5 +1,6 @@
 //! Where replicas go, and how often a failure then loses data.
 
+use core::assert_matches;
 use super::*;
 
 /// 50 blocks on 3 racks of 3 machines.
@@ -27,7 +28,7 @@ fn one_replica_is_on_the_writers_node_and_two_are_in_another_rack() {
     ));
     assert_eq!(field(&run, "n2", "replicas"), "30");
     for block in 1..=30 {
-        assert!(matches!(replicas_by_rack(&run, block), [1, 2, 0] | [1, 0, 2]), "block {block}");
+        assert_matches!(replicas_by_rack(&run, block), [1, 2, 0] | [1, 0, 2], "block {block}");
     }
 }
 

@@ -261,7 +261,7 @@ impl Broker {
     /// Where a broker's log ends, as far as this leader, `me`, knows.
     pub(in crate::kafka) fn end_of(&self, node: NodeId, me: NodeId) -> u64 {
         let Role::Leader(leading) = &self.role else { return 0 };
-        let known = leading.followers.get(node.index()).map_or(0, |follower| follower.end);
+        let known = leading.followers.get(node.index()).map_or_default(|follower| follower.end);
         if node == me { self.own_end() } else { known }
     }
 

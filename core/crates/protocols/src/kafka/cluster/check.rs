@@ -56,7 +56,7 @@ impl Ledger {
     /// The record at an offset, cut short enough for a violation's statement.
     fn quote(&self, offset: u64) -> String {
         let command = self.records.get(offset as usize).and_then(|(it, _)| it.command.as_ref());
-        let text = command.map_or(String::new(), |(_, command)| record_text(command));
+        let text = command.map_or_default(|(_, command)| record_text(command));
         crate::language::shorten(&text, 16)
     }
 

@@ -31,7 +31,7 @@ impl Spans {
     /// A request that waited for the counter counts only in spans that cover its whole wait.
     pub fn pass(&mut self, arrived_us: u64, per_second: u64) -> Passes {
         let place = self.0.partition_point(|span| span.since_us < arrived_us);
-        let count = self.0.get(place).map_or(0, |later| later.count);
+        let count = self.0.get(place).map_or_default(|later| later.count);
         if self.0.get(place).is_none_or(|later| later.since_us > arrived_us) {
             self.0.insert(place, Passes { since_us: arrived_us, count });
         }

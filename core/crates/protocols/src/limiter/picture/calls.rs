@@ -48,7 +48,7 @@ pub(in super::super) fn observe(
         .filter(|it| it.what == TraceEventKind::Receive && it.sub == Kind::Read.index())
     {
         let client =
-            history.received(event).map_or(0, |label| label.colour.saturating_sub(1) as usize);
+            history.received(event).map_or_default(|label| label.colour.saturating_sub(1) as usize);
         let seen = allowance(view, client, node)
             .map(|(left, _)| Chip::outlined(format!("read: {left} left")).colour(colour(client)));
         history.state(READ, event.peer, seen);

@@ -26,7 +26,7 @@ fn status(client: &Client) -> Option<String> {
         _ if client.relies_on().len() > 1 => "thinks it holds the locks",
         _ if !client.relies_on().is_empty() => "thinks it holds the lock",
         (_, Phase::Working | Phase::Writing) => {
-            let version = client.fetched().first().map_or(0, |file| file.edits);
+            let version = client.fetched().first().map_or_default(|file| file.edits);
             return Some(format!("edits version {version}"));
         }
         (_, Phase::Done) => return None,

@@ -113,7 +113,7 @@ impl<'a> Chart<'a> {
             Kind::Lamport => format!("t={}", replica.clock.wall()),
             Kind::Vector => {
                 let known = replica.registers.get(&self.key).map(|it| it.context());
-                vector_text(view, |id| known.as_ref().map_or(0, |known| known.get(&id)))
+                vector_text(view, |id| known.as_ref().map_or_default(|known| known.get(&id)))
             }
         });
         let client = |id| Part::node(id, Chip::held("").colour(colour(view, id))).small();

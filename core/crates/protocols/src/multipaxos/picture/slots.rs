@@ -68,7 +68,7 @@ fn quorum(view: &View) -> Part {
         Some(Role::Leader(_)) => format!("needs {acceptances} of {servers} acceptances"),
         _ => format!("needs {promises} of {servers} promises"),
     };
-    let chip = Chip::outlined(title).colour(role.and_then(ballot).map_or(0, |it| it.0));
+    let chip = Chip::outlined(title).colour(role.and_then(ballot).map_or_default(|it| it.0));
     Part::tally(chip, votes).subtitle(needs).named("quorum")
 }
 

@@ -79,9 +79,9 @@ impl Actor<Node> for Server {
                 None => Safety::Written,
             };
             Cell {
-                epoch: shown.map_or(0, |(ballot, _)| ballot.0),
+                epoch: shown.map_or_default(|(ballot, _)| ballot.0),
                 safety,
-                label: shown.map_or(String::new(), |(_, value)| value.short()),
+                label: shown.map_or_default(|(_, value)| value.short()),
             }
         };
         Cells { first, cells: self.log.iter_from(first).map(cell).collect() }

@@ -60,7 +60,7 @@ pub fn publications(view: &View, past: &Past) -> Vec<(u64, u64)> {
 
 pub fn race(view: &View, past: &Past, traitors: &[NodeId]) -> Plot {
     let line = |plot: Plot, name: &str, colour, samples: Vec<(u64, i64)>| {
-        let height = samples.last().map_or(0, |(_, height)| *height);
+        let height = samples.last().map_or_default(|(_, height)| *height);
         plot.series(Chip::settled(format!("{name}: {height}")).colour(colour), samples)
     };
     let plot = Plot::new("The race", "blocks in each chain");

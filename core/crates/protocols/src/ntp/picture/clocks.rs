@@ -46,7 +46,7 @@ fn clocks_of(view: &View, id: NodeId) -> Part {
     let (monotonic_us, wall_us) = view.clocks_us(id);
     let amount = |us: i64| duration_text(us.unsigned_abs());
     let step = super::host(view, id).and_then(|it| it.correction).filter(|it| it.step);
-    let error = match (error_us(view, id) / 1_000 * 1_000, step.map_or(0, |it| it.by_us)) {
+    let error = match (error_us(view, id) / 1_000 * 1_000, step.map_or_default(|it| it.by_us)) {
         (0, by_us @ ..0) => format!("set back {}", amount(by_us)),
         (0, _) => "correct".to_string(),
         (us @ 1.., _) => format!("{} fast", amount(us)),

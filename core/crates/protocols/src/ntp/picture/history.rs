@@ -156,5 +156,5 @@ pub(super) fn plot(view: &View, past: &Past) -> Plot {
 /// When a host last took a sample.
 pub(super) fn sampled_us(past: &Past, id: NodeId) -> u64 {
     let readings = past.points(TIMESTAMPS, id);
-    latest(&readings, "t4").map_or(0, |index| readings[index].time_us)
+    latest(&readings, "t4").map_or_default(|index| readings[index].time_us)
 }

@@ -50,7 +50,7 @@ fn machine(view: &View, id: NodeId, scale_us: u64) -> Part {
         return frame.with(Part::text(bound));
     }
     let chip = if root.is_some() { Chip::outlined(bound) } else { Chip::pending(bound) };
-    let distance_us = root.map_or(0, |it| it.distance_us().unsigned_abs());
+    let distance_us = root.map_or_default(|it| it.distance_us().unsigned_abs());
     let value = |title, us: Option<i64>| {
         let chip = us.map_or(Chip::pending("?"), |us| Chip::outlined(length(us)));
         Part::cell(chip).small().title(title)
@@ -80,7 +80,7 @@ fn link(view: &View, server: NodeId, id: NodeId) -> Connector {
 
 pub(super) fn figure(view: &View) -> Figure {
     let config = view.config();
-    let extent_us = |id| error_us(view, id).abs().max(root(view, id).map_or(0, Root::distance_us));
+    let extent_us = |id| error_us(view, id).abs().max(root(view, id).map_or_default(Root::distance_us));
     let scale_us = view.servers().map(extent_us).max().unwrap_or(0).unsigned_abs().max(1);
     let stratum = |stratum| {
         let nodes = view.servers().filter(|&id| config.stratum_of(id) == stratum);

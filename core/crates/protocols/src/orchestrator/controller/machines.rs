@@ -140,7 +140,7 @@ impl Monitor {
         let waiting = cache.machines.iter().filter(|(_, it)| it.health == Health::Unreachable);
         let since_us = |machine| self.observed.get(machine).map(|it: &Observed| it.since_us);
         let (&machine, member) = waiting.min_by_key(|(machine, _)| since_us(*machine))?;
-        let due_us = self.last_taint_us.map_or(0, |last_us| last_us + interval_us);
+        let due_us = self.last_taint_us.map_or_default(|last_us| last_us + interval_us);
         if due_us > now_us {
             return Some(due_us);
         }

@@ -32,7 +32,7 @@ fn workloads<'a>(view: &'a View) -> Vec<&'a Workload> {
 }
 
 fn colour(view: &View, pod: &Pod) -> u64 {
-    view.checker().stored.workloads.get(&pod.template.name).map_or(0, |it| it.position)
+    view.checker().stored.workloads.get(&pod.template.name).map_or_default(|it| it.position)
 }
 
 fn pod_name(pod: &Pod) -> String {

@@ -47,7 +47,7 @@ pub(super) fn controller(view: &View) -> Part {
     };
     let cache = own.watcher.cache.as_ref();
     let believed = counters(view, Part::across(), "Believed", |workload| {
-        Chip::outlined(cache.map_or(0, |cache| cache.running(&workload.template.name)))
+        Chip::outlined(cache.map_or_default(|cache| cache.running(&workload.template.name)))
     });
     let pace = own.monitor.pace;
     let pace = (pace != Pace::Normal).then(|| Part::text(format!("evictions {}", pace.word())));

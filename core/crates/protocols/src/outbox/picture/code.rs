@@ -70,7 +70,7 @@ pub(super) fn last_crash(view: &View, past: &Past, id: NodeId, steps: &[Step]) -
 /// A node with its program. Line 2 of n1 is named `n1-2`.
 pub(super) fn program(view: &View, past: &Past, role: &str, id: NodeId, steps: &[Step]) -> Part {
     let state = past.state(LINE, id);
-    let colour = progress(view, id).map_or(0, |it| it.change.number.into());
+    let colour = progress(view, id).map_or_default(|it| it.change.number.into());
     let text = |line: u64, step: &Step| format!("{} {}", line + 1, line_text(view.config(), *step));
     let cell = |(line, step): (u64, &Step)| {
         let (fill, status) = match &state {

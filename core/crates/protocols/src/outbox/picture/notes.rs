@@ -12,7 +12,7 @@ use alloc::format;
 fn difference(view: &View) -> String {
     let audit = view.checker();
     let mut pairs = audit.source.0.iter().filter_map(|it| Some((it, audit.copy.get(&it.key)?)));
-    pairs.find(|(row, copy)| row.value != copy.value).map_or(String::new(), |(row, copy)| {
+    pairs.find(|(row, copy)| row.value != copy.value).map_or_default(|(row, copy)| {
         format!("The database says {}, and the copy {}.", row.value, copy.value)
     })
 }

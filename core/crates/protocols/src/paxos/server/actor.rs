@@ -44,7 +44,7 @@ impl Actor<Node> for Server {
         };
         let chosen = self.chosen.as_ref().map(|(_, value)| &*value.text);
         let mut shown =
-            Inspection::showing(chosen.map_or(String::new(), |it| format!("chosen: {it}")))
+            Inspection::showing(chosen.map_or_default(|it| format!("chosen: {it}")))
                 .field("state", state.row().name)
                 .field("promised", self.promised.0)
                 .field("accepted", accepted)

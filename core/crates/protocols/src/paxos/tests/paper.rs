@@ -1,6 +1,7 @@
 //! Tests of a single server without I/O. The test plays its disk, its timers and all other nodes,
 //! and follows the rules in the paper.
 
+use core::assert_matches;
 use crate::kit::client::RetryPolicy;
 use crate::paxos::{
     Attempt, Ballot, Config, Context, Message, Node, Propose, Record, Rules, Server, Timer, Value,
@@ -242,7 +243,7 @@ fn a_refused_proposer_backs_off_and_then_outbids() {
         assert_eq!(bench.ballot(), Some((ballot, None)));
         bench.deliver(N3, Message::Promise(ballot, None));
         bench.sync();
-        assert!(matches!(bench.ballot(), Some((_, Some(_)))));
+        assert_matches!(bench.ballot(), Some((_, Some(_))));
         // n2's higher ballot reaches n3 and n1 before n1's Accept succeeds.
         let higher = Ballot(ballot.0 + 1);
         bench.deliver(N2, Message::Prepare(higher));

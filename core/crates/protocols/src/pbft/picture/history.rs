@@ -124,7 +124,7 @@ fn note_step(replica: &Replica, event: &TraceEvent, history: &mut History) -> Op
         Event::PrePrepare | Event::Prepare | Event::EnterView => {
             let all = replica.log.pre_prepares();
             for it in all.filter(|it| step == Event::EnterView || it.sequence == number) {
-                let numbers = [it.view, it.sequence, it.id().map_or(0, request_key)];
+                let numbers = [it.view, it.sequence, it.id().map_or_default(request_key)];
                 note(history, ACCEPTED, id, &request_text(it), numbers);
                 if replica.config.primary(it.view) == id {
                     note(history, PROPOSED, SHARED, &request_text(it), numbers);

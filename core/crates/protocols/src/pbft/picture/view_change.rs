@@ -31,7 +31,7 @@ fn working_view(view: &View) -> Option<u64> {
 pub fn is_under_way(view: &View, past: &Past) -> bool {
     let working = working_view(view);
     let is_recent = |id| {
-        let since_us = entries(past, LEFT_VIEW, id).pop().map_or(0, |it| it.time_us);
+        let since_us = entries(past, LEFT_VIEW, id).pop().map_or_default(|it| it.time_us);
         view.now_us() < since_us + view.config().view_timeout_us / 2
     };
     replicas(view)

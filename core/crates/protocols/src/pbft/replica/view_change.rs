@@ -138,7 +138,7 @@ impl Replica {
         let pre_prepares: Vec<_> = carried_over(&changes).into_iter().map(propose).collect();
         cx.event(Event::NewView)
             .epoch(view)
-            .index(pre_prepares.last().map_or(0, |it| it.sequence))
+            .index(pre_prepares.last().map_or_default(|it| it.sequence))
             .emit();
         let new_view = NewView::new(view, changes, pre_prepares, cx);
         self.enter_view(&new_view, cx);

@@ -97,7 +97,7 @@ impl<M: Replicated> Server<M> {
     /// The log index of the current configuration. That is the snapshot's last index if it came
     /// from a snapshot, and 0 for the initial one.
     fn configuration_index(&self) -> u64 {
-        self.configurations.last().map_or(0, |(index, _)| *index)
+        self.configurations.last().map_or_default(|(index, _)| *index)
     }
 
     /// Appends an entry to the in-memory log. A configuration takes effect immediately.

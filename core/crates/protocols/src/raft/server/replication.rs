@@ -391,7 +391,7 @@ impl<M: Replicated> Server<M> {
     /// was wiped or lied. That is outside the fault model, and is not repaired until the next term.
     pub(in crate::raft) fn has_lost_acked_entries(&self, id: NodeId, follower: &Server<M>) -> bool {
         let Role::Leader(all) = &self.role else { return false };
-        let matched = all.get(id.index()).map_or(0, |progress| progress.matched);
+        let matched = all.get(id.index()).map_or_default(|progress| progress.matched);
         follower.current_term <= self.current_term && follower.log.last_index() < matched
     }
 

@@ -42,7 +42,7 @@ impl<M: Replicated> Server<M> {
     }
 
     pub(super) fn snapshot_index(&self) -> u64 {
-        self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last_index)
+        self.snapshot.as_ref().map_or_default(|snapshot| snapshot.last_index)
     }
 
     /// Takes a snapshot at lastApplied. The log is compacted once the snapshot is on disk.

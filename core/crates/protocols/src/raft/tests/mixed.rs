@@ -18,7 +18,7 @@ fn mixed_text(seed: u64, bug: Option<(&str, &str)>) -> String {
     let wide = *rng.pick(&[1, 2, 4, 10]);
     let heartbeat_ms = low_ms * rng.between(3, 10);
     let election_ms = heartbeat_ms * rng.between(2, 5);
-    let wrong = bug.map_or(String::new(), |(bug, _)| format!(" with bug {bug}"));
+    let wrong = bug.map_or_default(|(bug, _)| format!(" with bug {bug}"));
     let mut text = format!(
         "protocol raft{wrong}\nnodes {nodes}\nseed {seed}\nlatency {low_ms}ms..{}ms\n\
          set heartbeat {heartbeat_ms}ms\nset election-timeout {election_ms}ms..{}ms\n\

@@ -12,6 +12,7 @@ mod schedules;
 mod snapshots;
 mod stories;
 
+use core::assert_matches;
 use super::*;
 use crate::kit::client::ClientReply;
 use crate::process::{Effect, EffectOf, Wire, WriteId};
@@ -187,7 +188,7 @@ impl Bench {
         for peer in 1..=self.servers / 2 {
             sent = self.ask(NodeId(peer), vote(self.term(), true));
         }
-        assert!(matches!(self.s().role, Role::Leader(_)));
+        assert_matches!(self.s().role, Role::Leader(_));
         sent
     }
 

@@ -1,5 +1,6 @@
 //! Table-driven tests of a single server, based on the paper and on etcd's tests of it.
 
+use core::assert_matches;
 use super::*;
 use crate::test_seeds::random_seeds;
 
@@ -31,7 +32,7 @@ fn an_older_leader_is_refused_and_changes_nothing() {
 
     let answer = bench.ask(N2, append(1, (1, 1), &[1, 1], 2));
 
-    assert!(matches!(outcome(&answer), Outcome::Refused { .. }));
+    assert_matches!(outcome(&answer), Outcome::Refused { .. });
     assert_eq!(answer[0].1.epoch(), 2, "the old leader learns of the new term");
     assert_eq!((bench.log(), bench.s().voted_for), (alloc::vec![1, 2], Some(N3)));
     assert_eq!((bench.election_due_us(), bench.records.len()), (due_us, records));

@@ -1,6 +1,7 @@
 //! Tests of a single server under awkward schedules: crashes between write and sync, late,
 //! duplicated and lost messages, and retried commands.
 
+use core::assert_matches;
 use super::*;
 
 // ---- messages that wait for the disk ----
@@ -24,7 +25,7 @@ fn no_message_is_sent_before_its_write_is_synced() {
 
     // A refusal waits if it reveals a new term.
     assert!(bench.deliver(N2, append(4, (7, 4), &[], 0)).is_empty());
-    assert!(matches!(outcome(&bench.sync()), Outcome::Refused { .. }));
+    assert_matches!(outcome(&bench.sync()), Outcome::Refused { .. });
 }
 
 #[test]

@@ -41,7 +41,7 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
     Some(match message {
         Message::Request(request) => Chip::outlined(&request.command),
         Message::Reply { answer, version, .. } => {
-            Chip::outlined(answer).colour(version.map_or(0, |it| colour(it.position)))
+            Chip::outlined(answer).colour(version.map_or_default(|it| colour(it.position)))
         }
         Message::Redirect { .. } => Chip::outlined("not the primary"),
         Message::Refusal { .. } => Chip::outlined("refused"),

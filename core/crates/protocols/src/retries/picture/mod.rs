@@ -106,8 +106,8 @@ pub fn diagram(view: &View, past: &Past) -> Diagram {
         "layers" => layers::diagram(view).figures(FIGURES),
         _ => queues::diagram(view).figures(FIGURES),
     };
-    for pair in tiers(view).windows(2) {
-        diagram = diagram.link(pair[0].iter().copied(), pair[1].iter().copied());
+    for [one, next] in tiers(view).array_windows() {
+        diagram = diagram.link(one.iter().copied(), next.iter().copied());
     }
     // The waves of contention are over long before the run ends.
     if config.is_contention { diagram.window(0) } else { diagram.whole_run() }

@@ -33,7 +33,7 @@ fn offered_load(view: &View) -> Plot {
         .zip(retries)
         .map(|(&(at_us, new), (_, retries))| (at_us, new + retries))
         .collect();
-    let label = format!("with retries {}", offered.last().map_or(0, |last| last.1));
+    let label = format!("with retries {}", offered.last().map_or_default(|last| last.1));
     let plot = Plot::new("Load", "requests per second");
     let plot = plot.series(Chip::held(label).colour(RETRY), offered);
     let lines = [

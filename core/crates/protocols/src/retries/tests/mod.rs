@@ -2,6 +2,7 @@
 
 mod picture;
 
+use core::assert_matches;
 use super::declare::{Invariant, Rule};
 use super::{Node, Retries};
 use crate::common::traffic::service::testing::run_until;
@@ -89,12 +90,12 @@ fn recovery_holds_only_after_an_overload_has_ended() {
         assert_eq!(violated(&run), [""; 0], "{lines}");
         run.world().judgement(Invariant::Recovery.index(), run.time_us())
     };
-    assert!(matches!(recovery("set rate 10"), Judgement::NotJudged(_)));
+    assert_matches!(recovery("set rate 10"), Judgement::NotJudged(_));
     let recovered = recovery("set rate 10\nat 1s pause all for 5s");
     assert_eq!(recovered, Judgement::Holds("1 recovery".into()));
     // Each server can do 25 requests a second, so these overloads would go on without retries.
-    assert!(matches!(recovery("set rate 80"), Judgement::TooEarly(_)));
-    assert!(matches!(recovery("set rate 40\nset fan-out on"), Judgement::TooEarly(_)));
+    assert_matches!(recovery("set rate 80"), Judgement::TooEarly(_));
+    assert_matches!(recovery("set rate 40\nset fan-out on"), Judgement::TooEarly(_));
 }
 
 #[test]

@@ -28,7 +28,7 @@ fn done(view: &View, operation: &crate::world::Operation) -> String {
 }
 
 fn client_frame(view: &View, past: &Past, id: NodeId) -> Part {
-    let tries = past.samples(TRIES, id).last().map_or(0, |(_, tries)| *tries);
+    let tries = past.samples(TRIES, id).last().map_or_default(|(_, tries)| *tries);
     let after = format!("after {}", counted(tries as usize, "try"));
     let open = client(view, id).and_then(|it| it.open);
     let (call, state, detail) = match (open, operations::latest(view, id).next()) {

@@ -64,7 +64,7 @@ fn ring(view: &View, map: &Map) -> KeyRing {
     ends.dedup();
 
     let mut ring = KeyRing::new(title, subtitle);
-    let mut start = ends.last().map_or(0, |&last| angle(u64::from(last) + 1));
+    let mut start = ends.last().map_or_default(|&last| angle(u64::from(last) + 1));
     for &end in &ends {
         let (old, new, stop) = (from.owner(end), to.owner(end), angle(u64::from(end) + 1));
         let chip = |fill, owner| Chip::new(fill, "").colour(colour(owner));

@@ -86,7 +86,7 @@ pub(super) fn diagram(view: &View) -> Diagram {
         || DEPENDENCIES.into_iter().filter(|it| is_used(view, it.node(view.kernel().servers)));
     let users = |&id: &NodeId| {
         let failed: u64 =
-            service(view, id).map_or(0, |it| it.counts.failures_by_route.iter().sum());
+            service(view, id).map_or_default(|it| it.counts.failures_by_route.iter().sum());
         Part::frame("Users")
             .of(id)
             .subtitle(format!("{failed} failed so far"))
@@ -140,7 +140,7 @@ pub(super) fn diagram(view: &View) -> Diagram {
 pub(super) fn load_test(view: &View) -> Diagram {
     let (meter, now_us) = (view.meter(), view.now_us());
     let tester = |id| {
-        let sent = service(view, id).map_or(0, |it| it.counts.requests);
+        let sent = service(view, id).map_or_default(|it| it.counts.requests);
         Part::frame("Load test").of(id).small().subtitle(format!("{sent} sent"))
     };
     let server =

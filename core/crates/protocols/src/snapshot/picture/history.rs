@@ -81,5 +81,5 @@ pub fn recorded<'a>(
 
 /// The snapshot that began last, or 0.
 pub fn latest(past: &Past) -> u64 {
-    past.state(LATEST.0, LATEST.1).map_or(0, |chip| chip.colour)
+    past.state(LATEST.0, LATEST.1).map_or_default(|chip| chip.colour)
 }

@@ -46,7 +46,7 @@ fn lane(view: &WorldView<Snapshot>, past: &Past, id: NodeId) -> Lane {
     for restore in past.points(RESTORES, id) {
         let is_restored =
             |it: &&Point| it.dot.text == restore.dot.text && it.time_us <= restore.time_us;
-        let mut from_us = events.iter().rfind(is_restored).map_or(0, |it| it.time_us);
+        let mut from_us = events.iter().rfind(is_restored).map_or_default(|it| it.time_us);
         while let Some(earlier) = undone.pop_if(|it| it.to_us > Some(from_us)) {
             from_us = from_us.min(earlier.from_us);
         }

@@ -102,7 +102,7 @@ impl Group<'_> {
 
     pub(super) fn slots(&self, id: NodeId) -> Part {
         let holders = |slot, fill| {
-            let ids = self.peer(id).map_or(Vec::new(), |it| it.holders_of(slot));
+            let ids = self.peer(id).map_or_default(|it| it.holders_of(slot));
             ids.into_iter().map(move |it| Chip::new(fill, server_name(it)).colour(self.colour(it)))
         };
         let mut chips: Vec<Chip> = holders(Slot::Regular, Fill::Settled).collect();

@@ -170,6 +170,6 @@ impl Process for Node {
 
     fn heap_size(&self, later: Option<&Node>) -> usize {
         let later = later.and_then(Node::server);
-        self.alarms.heap_size() + self.server().map_or(0, |server| server.heap_size(later))
+        self.alarms.heap_size() + self.server().map_or_default(|server| server.heap_size(later))
     }
 }

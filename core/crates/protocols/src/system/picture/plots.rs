@@ -17,7 +17,7 @@ const BANDS_MAX: usize = 60;
 pub fn plots(survey: &Survey) -> [Plot; 3] {
     let sampled = |measure| samples(survey.view.meter(), measure, survey.to_us);
     let successes = sampled(Measure::Goodput);
-    let step_us = successes.get(1).map_or(0, |second| second.0 - successes[0].0);
+    let step_us = successes.get(1).map_or_default(|second| second.0 - successes[0].0);
     // Each value covers the time since the one before, so that thinning hides no stale read.
     let stale = successes.iter().filter_map(|&(to_us, _)| {
         let from_us = to_us.saturating_sub(step_us.max(secs(1)));

@@ -54,7 +54,7 @@ impl Plan {
 
     pub fn initial_count(&self, key: u32) -> Count {
         let table = table_of(key).and_then(|id| self.design.tables.get(id));
-        Count { value: table.map_or(0, |it| it.initially as i32), version: 0 }
+        Count { value: table.map_or_default(|it| it.initially as i32), version: 0 }
     }
 
     /// The bit of a deed. Those beyond the bits of [`Deeds`] have none.
@@ -63,7 +63,7 @@ impl Plan {
             Deed::Part(part) => Deed::Part(self.parts[part].group),
             _ => deed,
         };
-        self.deeds.iter().position(|it| *it == deed).map_or(0, |index| 1 << index)
+        self.deeds.iter().position(|it| *it == deed).map_or_default(|index| 1 << index)
     }
 
     pub(super) fn add_deed(&mut self, deed: Deed) -> Deeds {

@@ -22,7 +22,7 @@ fn play(text: &str) -> Run {
 
 fn count_at(run: &Run, node: &str) -> u64 {
     let fields = run.inspect(node).expect("the node exists");
-    fields.iter().find(|it| it.0 == "counted").map_or(0, |it| it.1.parse().expect("a count"))
+    fields.iter().find(|it| it.0 == "counted").map_or_default(|it| it.1.parse().expect("a count"))
 }
 
 fn status(run: &Run) -> VerdictStatus {

@@ -116,7 +116,7 @@ impl Books {
             true => Some(&line.latest),
             false => line.earlier.get(line.earlier.partition_point(is_before).checked_sub(1)?),
         });
-        last.map_or(0, |it| it.1.max(0) as u64)
+        last.map_or_default(|it| it.1.max(0) as u64)
     }
 
     /// Whether a request has found a stock empty.

@@ -215,7 +215,7 @@ impl Ledger {
     ) -> Option<u64> {
         let account = self.account(subject, plan)?;
         let mut tally = Tally { totals: account.series.totals(window), ..Tally::default() };
-        let longest_us = tally.totals.extremes_us.map_or(0, |(_, longest_us)| longest_us);
+        let longest_us = tally.totals.extremes_us.map_or_default(|(_, longest_us)| longest_us);
         let hanging = ages_us.take_while(|age_us| *age_us > HANGING_US.max(2 * longest_us));
         hanging.for_each(|age_us| tally.end(Outcome::Timeout, age_us));
         let latencies_us = || {

@@ -434,7 +434,7 @@ impl Open {
     }
 
     fn loss(&self, plan: &Plan) -> Anomaly {
-        let told_us = self.end.map_or(0, |it| it.1);
+        let told_us = self.end.map_or_default(|it| it.1);
         let fate = match self.holder.map(|it| plan.node_name(it)) {
             Some(queue) if self.is_dead_letter => format!("{queue} gave up on its message"),
             Some(holder) => format!("{holder} no longer has it, and no database got it"),

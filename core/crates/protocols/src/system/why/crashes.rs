@@ -19,7 +19,7 @@ pub fn out_of_memory(
 ) -> Option<Explanation> {
     let all = &survey.view.checker().crashes;
     let setting_at = |time_us, setting| {
-        survey.view.design_at(time_us).map_or(0, |it| it.parts[tier.part].get(setting))
+        survey.view.design_at(time_us).map_or_default(|it| it.parts[tier.part].get(setting))
     };
     let restart_us = |crash_us| crash_us + setting_at(crash_us, Setting::StartUp);
     let mut newest_first = (0..all.len())

@@ -74,9 +74,9 @@ pub fn diagnose(view: &View, period: Period) -> Option<Diagnosis> {
     let mut ends: Vec<u64> =
         changes.filter(|it| (from_us..to_us).contains(it)).chain([from_us, to_us]).collect();
     ends.order();
-    let phases = ends.windows(2).flat_map(|pair| {
-        let starts = (pair[0]..pair[1]).step_by(PHASE_MAX_US as usize);
-        starts.map(|start_us| survey(start_us, pair[1].min(start_us + PHASE_MAX_US)))
+    let phases = ends.array_windows().flat_map(|&[one, next]| {
+        let starts = (one..next).step_by(PHASE_MAX_US as usize);
+        starts.map(move |start_us| survey(start_us, next.min(start_us + PHASE_MAX_US)))
     });
     let mut phases: Vec<_> = phases.map(|phase| (severity(&phase), phase)).collect();
     if period == Period::Recent {

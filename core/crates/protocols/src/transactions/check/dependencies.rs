@@ -204,7 +204,7 @@ impl Dependencies {
                 let matches = &row.predicate(wanted).matches;
                 let after = matches.partition_point(|place| *place <= seen);
                 let before = after.checked_sub(1).and_then(|it| matches.get(it));
-                (before.map_or(0, |it| seen.min(it + 1)), matches.get(after).copied())
+                (before.map_or_default(|it| seen.min(it + 1)), matches.get(after).copied())
             }
         };
         self.graph.add(row.writer(first)?, Dependency::WriteRead, reader, key);

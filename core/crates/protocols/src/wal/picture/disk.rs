@@ -142,7 +142,7 @@ impl Contents {
         let strip = Part::strip().named(part_name(self.id, "log")).grow();
         let strip = if is_large { strip.large() } else { strip.small() };
         let is_synced = |it: &Stored<Entry>| it.is(Condition::Synced) || it.is(Condition::Corrupt);
-        let synced = self.log.iter().rposition(is_synced).map_or(0, |last| last + 1);
+        let synced = self.log.iter().rposition(is_synced).map_or_default(|last| last + 1);
         let marker = Part::marker("synced").named(part_name(self.id, "synced"));
         strip
             .chip(Chip::plain(self.empty_words()))

@@ -37,7 +37,7 @@ fn colour(key: &str) -> u64 {
 }
 
 fn request_colour(view: &View, operation: &crate::world::Operation) -> u64 {
-    operations::key(view, operation).map_or(0, |key| colour(&key))
+    operations::key(view, operation).map_or_default(|key| colour(&key))
 }
 
 fn brief(text: String) -> String {

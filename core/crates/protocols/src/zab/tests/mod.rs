@@ -1,5 +1,6 @@
 //! Values from ZooKeeper's own tests and the paper, and runs in which each check fails.
 
+use core::assert_matches;
 use super::database::{Change, Database, Txn};
 use super::log::{Log, Record, Transfer};
 use super::{Message, Zab, Zxid};
@@ -56,7 +57,7 @@ fn a_leader_with_2_3_and_5_chooses_trunc_diff_or_snap() {
     assert_eq!(log.transfer_for(zxid(1, 2)), Transfer::Diff(vec![txn(3), txn(5)]));
     assert_eq!(log.transfer_for(zxid(1, 5)), Transfer::Diff(vec![]));
     assert_eq!(log.transfer_for(zxid(1, 6)), Transfer::Trunc(zxid(1, 5), vec![]));
-    assert!(matches!(log.transfer_for(zxid(1, 1)), Transfer::Snap(..)));
+    assert_matches!(log.transfer_for(zxid(1, 1)), Transfer::Snap(..));
 }
 
 #[test]

@@ -31,7 +31,7 @@ fn owners<'a>(view: &'a View) -> impl Iterator<Item = NodeId> + use<'a> {
 }
 
 fn colour(view: &View, owner: NodeId) -> u64 {
-    owners(view).position(|id| id == owner).map_or(0, |place| place as u64 + 1)
+    owners(view).position(|id| id == owner).map_or_default(|place| place as u64 + 1)
 }
 
 pub(super) fn label(message: &Message) -> Option<Chip> {

@@ -72,10 +72,10 @@ impl Demands {
             *least = least.max(width);
         }
         for item in &tree.items {
-            for pair in item.children.windows(2) {
-                let sides = tree.items[pair[0]].side.zip(tree.items[pair[1]].side);
+            for &[one, next] in item.children.array_windows() {
+                let sides = tree.items[one].side.zip(tree.items[next].side);
                 if sides.is_some_and(|(a, b)| a != b) {
-                    demands.gaps.push(Gap { children: [pair[0], pair[1]], size: WALL });
+                    demands.gaps.push(Gap { children: [one, next], size: WALL });
                 }
             }
         }

@@ -77,7 +77,7 @@ pub struct Path(pub Vec<Point>);
 
 impl Path {
     pub fn segments(&self) -> impl Iterator<Item = (Point, Point)> {
-        self.0.windows(2).map(|pair| (pair[0], pair[1]))
+        self.0.array_windows().map(|&[one, next]| (one, next))
     }
 
     pub fn length(&self) -> f64 {

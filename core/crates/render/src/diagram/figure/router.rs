@@ -93,7 +93,7 @@ impl Port {
             );
         }
         let leaves =
-            crossing(from, to, grown(self.core, TIP_GAP)).map_or(0.0, |(_, leaves)| leaves);
+            crossing(from, to, grown(self.core, TIP_GAP)).map_or_default(|(_, leaves)| leaves);
         moved(from, heading, leaves * distance(from, to))
     }
 }

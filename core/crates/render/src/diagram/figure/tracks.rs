@@ -95,7 +95,7 @@ impl Tracks {
         let mut at = from + (to - from - total.at(share)).max(0.0) * lead;
         let span = |(number, track): (usize, &Elastic)| {
             let span = [at, at + track.at(share)];
-            at = span[1] + self.gaps[axis].get(number).map_or(0.0, |gap| gap.at(share));
+            at = span[1] + self.gaps[axis].get(number).map_or_default(|gap| gap.at(share));
             span
         };
         (self.tracks[axis].iter().enumerate().map(span).collect(), share)

@@ -61,7 +61,7 @@ impl Words {
             return if tail.is_empty() { self } else { self.with_tail(light, tail, light, "") };
         }
         let tail = (!tail.is_empty()).then(|| (light, tail.to_string()));
-        let more = tail.as_ref().map_or(0.0, |(style, tail)| TAIL_GAP + style.width(tail));
+        let more = tail.as_ref().map_or_default(|(style, tail)| TAIL_GAP + style.width(tail));
         self.size = [self.size[0].max(style.width(text) + more), self.size[1] + line_height(style)];
         self.lines.push(Line { style, text: text.to_string(), tail });
         self

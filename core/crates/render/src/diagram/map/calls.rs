@@ -68,12 +68,12 @@ impl Band<'_> {
         let at = |(point, heading): Gate| (moved(point, right_of(heading), shift), heading);
         let mut data = Pen::default();
         data.raw("M").point(at(self.route.0[0]).0);
-        for pair in self.route.0.windows(2) {
-            match controls(at(pair[0]), at(pair[1])) {
+        for &[one, next] in self.route.0.array_windows() {
+            match controls(at(one), at(next)) {
                 [b, c] if b == c => data.raw("L"),
                 [b, c] => data.raw("C").point(b).raw(" ").point(c).raw(" "),
             }
-            .point(at(pair[1]).0);
+            .point(at(next).0);
         }
         data.take()
     }

@@ -70,7 +70,7 @@ pub fn size(map: &ServiceMap, card: &MapCard, detail: Detail, counts: Counts) ->
     let widths = [
         [if card.busy_percent.is_some() { 134.0 } else { 110.0 }, 96.0, 60.0][detail as usize],
         slack * Style::TITLE.width(&counted_title(card, count)) + title_margins(card),
-        card.region.map_or(0.0, |region| Style::BOLD.width(&map.regions[region].0)),
+        card.region.map_or_default(|region| Style::BOLD.width(&map.regions[region].0)),
         16.0 * count.isqrt() as f64,
         tallies[0],
     ];

@@ -115,7 +115,7 @@ impl Layers {
                 spans[region] = Some((layer.min(first), layer.max(last)));
             }
         }
-        let count = layers.iter().max().map_or(0, |last| last + 1);
+        let count = layers.iter().max().map_or_default(|last| last + 1);
         let mut graph = Layers { vertices, count, chains: Vec::new(), spans };
         graph.add_calls(map, &layers);
         graph
@@ -154,10 +154,10 @@ impl Layers {
             if layers[from] == layers[to] {
                 chain.clear();
             }
-            for pair in chain.windows(2) {
-                if !self.vertices[pair[0]].neighbours[1].contains(&pair[1]) {
-                    self.vertices[pair[0]].neighbours[1].push(pair[1]);
-                    self.vertices[pair[1]].neighbours[0].push(pair[0]);
+            for &[one, next] in chain.array_windows() {
+                if !self.vertices[one].neighbours[1].contains(&next) {
+                    self.vertices[one].neighbours[1].push(next);
+                    self.vertices[next].neighbours[0].push(one);
                 }
             }
             self.chains.push(chain);

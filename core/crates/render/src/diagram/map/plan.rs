@@ -161,7 +161,7 @@ fn bands(
 ) -> (Vec<[f64; 2]>, f64) {
     let (mut depths, mut edges) = (vec![0.0_f64; graph.count], vec![0; graph.count]);
     for (index, vertex) in graph.vertices.iter().enumerate() {
-        let depth = sizes.get(index).map_or(0.0, |size| size[axis]);
+        let depth = sizes.get(index).map_or_default(|size| size[axis]);
         depths[vertex.layer] = depths[vertex.layer].max(depth);
         edges[vertex.layer] += vertex.neighbours[0].len();
     }

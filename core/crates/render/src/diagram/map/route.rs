@@ -44,8 +44,8 @@ pub fn controls(from: Gate, to: Gate) -> [Point; 2] {
 impl Route {
     pub fn flattened(&self) -> Path {
         let mut points = vec![self.0[0].0];
-        for pair in self.0.windows(2) {
-            let ([b, c], a, d) = (controls(pair[0], pair[1]), pair[0].0, pair[1].0);
+        for &[one, next] in self.0.array_windows() {
+            let ([b, c], a, d) = (controls(one, next), one.0, next.0);
             let steps = if b == c { 1 } else { STEPS };
             points.extend((1..=steps).map(|step| {
                 let t = f64::from(step) / f64::from(steps);
@@ -120,9 +120,9 @@ impl Router<'_> {
         let crossings = route.crossed(self.cards).len() + 2 * usize::from(is_outside);
         let turned = route.0.iter().filter(|gate| axis_of(gate.1) != self.axis).count();
         // Penalise a steep bend, because it would run along the sides of the cards.
-        let steepness = route.0.windows(2).map(|pair| {
-            let run = ahead(pair[0], pair[1].0).min(-ahead(pair[1], pair[0].0));
-            distance(pair[0].0, pair[1].0) / run.max(1.0)
+        let steepness = route.0.array_windows().map(|&[one, next]| {
+            let run = ahead(one, next.0).min(-ahead(next, one.0));
+            distance(one.0, next.0) / run.max(1.0)
         });
         route.flattened().length()
             + CROSSING_COST * crossings as f64

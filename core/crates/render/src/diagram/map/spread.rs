@@ -79,9 +79,9 @@ pub fn spread(
     let half = |it: usize| breadths.get(it).map_or(2.0, |breadth| breadth / 2.0);
     let constraints = |airiness: f64| {
         let mut after = vec![Vec::new(); count];
-        for pair in rows.iter().flat_map(|row| row.windows(2)) {
-            let (a, b) = (variable(pair[0]), variable(pair[1]));
-            let gap = match (pair[0], pair[1]) {
+        for &[one, next] in rows.iter().flat_map(|row| row.array_windows()) {
+            let (a, b) = (variable(one), variable(next));
+            let gap = match (one, next) {
                 (Slot::Opens(_), _) => heading - 2.0,
                 (_, Slot::Closes(_)) => REGION_PADDING - 2.0,
                 (_, Slot::Vertex(_)) if graph.vertices[b].anchor == a => {

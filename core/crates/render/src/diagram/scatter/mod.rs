@@ -77,8 +77,7 @@ pub(super) fn draw(ink: &mut Ink, scatter: &Scatter, now_us: u64, area: Area) {
     }
     // The remaining labels, and a figure's notes, keep clear of the lines.
     for line in &scatter.lines {
-        for pair in last(&corners(line, &axes, now_us), CORNERS_AVOIDED).windows(2) {
-            let ((x, y), (next_x, next_y)) = (pair[0], pair[1]);
+        for &[(x, y), (next_x, next_y)] in last(&corners(line, &axes, now_us), CORNERS_AVOIDED).array_windows() {
             ink.taken.push([x.min(next_x), next_y - 1.0, x.max(next_x) + 1.0, y]);
         }
     }

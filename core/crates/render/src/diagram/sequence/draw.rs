@@ -112,7 +112,7 @@ impl Sequence {
     /// Lays the diagram out for a width in px, and draws it.
     pub fn draw(&self, width: f64) -> Drawing {
         let layout = Layout::new(self, if width > 240.0 { width.min(4_000.0) } else { 240.0 });
-        let height = layout.rows.last().map_or(0.0, |it| it.top + it.height) + 8.0;
+        let height = layout.rows.last().map_or_default(|it| it.top + it.height) + 8.0;
         let mut ink = Ink::new([0.0, 0.0, layout.width, height]);
         let head_height = layout.draw_names(&mut ink);
         let head = ink.pen.take();

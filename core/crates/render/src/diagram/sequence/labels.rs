@@ -148,7 +148,7 @@ impl Kind<'_> {
 
     /// A field's own name, or its path if that is ambiguous. An item of a tuple has no name.
     fn short_name<'a>(&self, path: &'a str) -> &'a str {
-        let last = |path: &'_ str| path.rsplit('.').next().map_or(0, str::len);
+        let last = |path: &'_ str| path.rsplit('.').next().map_or_default(str::len);
         let own = &path[path.len() - last(path)..];
         let is_namesake =
             |other: &String| other != path && other[other.len() - last(other)..] == *own;
@@ -163,12 +163,12 @@ impl Kind<'_> {
 
 /// A value without its quotes. A long list is given by its length, and any other long value not at all.
 fn short(value: &str) -> Option<String> {
-    let bare = value.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+    let bare = value.strip_circumfix('"', '"');
     let bare = bare.filter(|it| !it.is_empty() && !it.contains(' ')).unwrap_or(value);
     if bare.chars().count() <= VALUE_MAX {
         return Some(bare.replace(", ", ","));
     }
-    let items = format!("({})", value.strip_prefix('[')?.strip_suffix(']')?);
+    let items = format!("({})", value.strip_circumfix('[', ']')?);
     let fields = message_fields(&items);
     let last = fields.last()?.0.split('.').next()?.parse::<usize>().ok();
     Some(match last {

@@ -27,7 +27,7 @@ fn two_lines(text: &str) -> f64 {
 
 /// A step's accessible name. Its number and its text are side by side, as they are drawn.
 fn label_of(step: &Step, time_us: u64) -> String {
-    let number = step.number.map_or(String::new(), |it| format!("Step {it}: "));
+    let number = step.number.map_or_default(|it| format!("Step {it}: "));
     let sentences = format!("{} {}", step.text, step.under);
     format!("{number}{} At {}.", sentences.trim_end(), instant_text(time_us))
 }
@@ -58,7 +58,7 @@ pub(crate) fn groups(causes: &Causes, drawing: &'static str, top: f64, width: f6
     let title =
         Words::default().with(Style::SMALL_BOLD, TITLE, width).with(Style::NOTE, &about, width);
     let mut left = margin + title.size[0];
-    let violated_us = causes.steps.last().map_or(0, |it| it.time_us);
+    let violated_us = causes.steps.last().map_or_default(|it| it.time_us);
     let mut groups = alloc::vec![group("all".into(), label, violated_us, [margin, left], &|ink| {
         write(ink, &title, margin);
     })];

@@ -251,7 +251,7 @@ impl Transcript {
     }
 
     pub(super) fn sentence(&self, entry: &Entry) -> String {
-        let node = entry.node.map_or("", |node| self.name(node));
+        let node = entry.node.map_or_default(|node| self.name(node));
         let first = match (entry.message.map(|it| &self.messages[it]), entry.kind) {
             (Some(message), _) => Some(self.fate(message, &message.label, entry.end())),
             (None, Kind::Timer) => Some(format!("A timer fires at {node}.")),
@@ -281,7 +281,7 @@ impl Reader<'_> {
     fn read(&mut self, id: EventId, event: &TraceEvent) -> Option<usize> {
         let is_known = |node: NodeId| node.index() < self.transcript.names.len();
         let node = is_known(event.node).then_some(event.node.0);
-        let name = String::from(node.map_or("", |node| self.transcript.name(node)));
+        let name = String::from(node.map_or_default(|node| self.transcript.name(node)));
         let cause = self.transcript.entry_of(event.cause);
         let step = cause.filter(|&it| self.transcript.entries[it].time_us == event.time_us);
         let own_step = step.filter(|&it| self.transcript.entries[it].node == node);

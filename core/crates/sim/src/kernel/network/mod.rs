@@ -91,7 +91,7 @@ impl Kernel {
     /// were sent.
     pub fn release_flights(&mut self, matches: impl Fn(&Flight) -> bool) {
         let mut slots = self.find_flights(matches);
-        let send = |slot: &u32| self.flight(*slot).map_or(0, |flight| flight.face.send);
+        let send = |slot: &u32| self.flight(*slot).map_or_default(|flight| flight.face.send);
         slots.order_by_key(|slot| (send(slot), *slot));
         for slot in slots {
             self.reschedule(slot, self.now_us);

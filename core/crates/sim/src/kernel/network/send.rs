@@ -233,7 +233,7 @@ impl Kernel {
         };
         let propagation_us = latency_us + reorder_delay_us(draws, &settings);
         let transmission_us = self.transmission_us((from.0, to.0), bytes, settings.bandwidth)
-            + self.roster().map_or(0, |roster| roster.region_latency_us(from, to));
+            + self.roster().map_or_default(|roster| roster.region_latency_us(from, to));
         Plan {
             draws,
             settings,

@@ -83,7 +83,7 @@ impl<P: Protocol> TypedNode<P> {
         let process = self.process.as_ref();
         // A record's own heap data is not counted, because the process's log holds it as well.
         size_of::<Self>()
-            + process.map_or(0, |process| process.heap_size(later_process))
+            + process.map_or_default(|process| process.heap_size(later_process))
             + self.records.weight(later.map(|later| &later.records), |_| 0)
             + size_of_val(&*self.timers.0)
             + effects_size::<P::Process>(&self.effects)

@@ -54,7 +54,7 @@ impl<P: Protocol> Explanations for Processes<P> {
     }
 
     fn relies_on(&self, node: NodeId) -> Vec<NodeId> {
-        self.process(node).map_or(Vec::new(), P::relies_on)
+        self.process(node).map_or_default(P::relies_on)
     }
 
     fn ignores_command(

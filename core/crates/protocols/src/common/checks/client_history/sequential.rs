@@ -108,7 +108,7 @@ impl TotalOrder {
             }
             Access::Read(source) => {
                 let source = self.position(source);
-                let slot = source.slot.max(op.previous.map_or(0, |it| self.position(it).slot));
+                let slot = source.slot.max(op.previous.map_or_default(|it| self.position(it).slot));
                 if source.overwritten_in.is_some_and(|end| end <= slot) {
                     return None;
                 }

@@ -1,3 +1,4 @@
+use core::assert_matches;
 use super::*;
 use crate::check::causal::{self as batch, Action, Model};
 use crate::draw::Purpose;
@@ -108,7 +109,7 @@ fn a_postponed_search_is_made_up_for_at_the_end() {
         clients.put(1, "x", "1");
         assert_eq!(clients.get(1, "y", None), [true, true]);
     }
-    assert!(matches!(clients.history.sequential_judgement(), Judgement::TooEarly(_)));
+    assert_matches!(clients.history.sequential_judgement(), Judgement::TooEarly(_));
     assert_eq!(clients.conclusion(), Progress::Ordered);
     assert!(clients.get(2, "x", None)[0]);
     assert_eq!(clients.conclusion(), Progress::Impossible);

@@ -14,7 +14,7 @@ use alloc::format;
 const RECORDS_MAX: u64 = 5;
 
 fn end(view: &View, ledger: &Ledger) -> u64 {
-    let appended = leader_of(view, ledger.log).map_or(0, |(_, it)| it.log.last_index());
+    let appended = leader_of(view, ledger.log).map_or_default(|(_, it)| it.log.last_index());
     appended.max(ledger.records.len() as u64)
 }
 
@@ -44,7 +44,7 @@ pub(super) fn record_name(view: &View, ledger: &Ledger, offset: u64) -> String {
 fn expectation(view: &View, log: LogId) -> Option<String> {
     let replicas = view.process(leader_of(view, log)?.0)?.replicas();
     let batches = &replicas.iter().find(|it| it.log == log)?.leader.as_ref()?.sequences.batches;
-    let next = batches.last().map_or(0, |(stamp, _)| stamp.sequence.wrapping_add(1));
+    let next = batches.last().map_or_default(|(stamp, _)| stamp.sequence.wrapping_add(1));
     (view.clients().count() == 1).then(|| format!("expects #{next}"))
 }
 

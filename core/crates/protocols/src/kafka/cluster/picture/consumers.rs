@@ -26,7 +26,7 @@ fn deliveries<'a>(view: &View<'a>) -> impl Iterator<Item = &'a (NodeId, LogId, u
 }
 
 pub(super) fn part(view: &View, id: NodeId) -> Part {
-    let state = consumer(view, id).map_or(String::new(), |it| match it.backlog.first() {
+    let state = consumer(view, id).map_or_default(|it| match it.backlog.first() {
         Some(_) => "works".into(),
         None if it.phase == Phase::Consuming && it.cursors.is_empty() => "stands by".into(),
         None if it.phase == Phase::Consuming => "polls".into(),

@@ -36,7 +36,7 @@ fn partitions<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Ledger> {
 }
 
 fn text_of(entry: &Entry) -> String {
-    entry.command.as_ref().map_or(String::new(), |(_, command)| record_text(command))
+    entry.command.as_ref().map_or_default(|(_, command)| record_text(command))
 }
 
 /// A record with its sequence number, if it has one: "x:a #0".
@@ -66,7 +66,7 @@ pub fn label(message: &Message) -> Option<Chip> {
             _ => return None,
         },
     };
-    Some(Chip::outlined(text).colour(log.copied().map_or(0, colour)))
+    Some(Chip::outlined(text).colour(log.copied().map_or_default(colour)))
 }
 
 pub fn observe(view: &View, history: &mut History) {

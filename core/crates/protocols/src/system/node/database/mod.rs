@@ -77,7 +77,7 @@ impl Database {
     }
 
     pub(super) fn waiting(&self) -> usize {
-        self.primary.as_ref().map_or(0, |primary| primary.waiting())
+        self.primary.as_ref().map_or_default(|primary| primary.waiting())
     }
 
     pub(super) fn serve(&mut self, ticket: &Ticket, io: &mut Io) {
@@ -180,6 +180,6 @@ impl Database {
     pub(super) fn heap_size(&self, later: Option<&Database>) -> usize {
         let later_primary = later.and_then(|it| it.primary.as_deref());
         self.data.heap_size(later.map(|it| &it.data))
-            + self.primary.as_ref().map_or(0, |primary| primary.heap_size(later_primary))
+            + self.primary.as_ref().map_or_default(|primary| primary.heap_size(later_primary))
     }
 }
