@@ -6,7 +6,6 @@ use crate::play::{Detector, Finding, Played, panicked};
 use happens_before::language::{Diagnostic, shorten};
 use happens_before::protocols::Registered;
 use happens_before::run::{Run, seconds, words, words_of};
-use happens_before::world::jobs::Pictures;
 use happens_before::world::{EventId, Protocol, TraceEvent, TraceEventKind};
 
 /// The name of the check that a nondeterministic run violates.

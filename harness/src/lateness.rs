@@ -12,7 +12,6 @@ use happens_before::language::parse;
 use happens_before::process::NodeId;
 use happens_before::run::{Run, seconds};
 use happens_before::world::Protocol;
-use happens_before::world::jobs::Pictures;
 use std::ops::Range;
 
 /// A run is played on until it has had this many times its deadline.

@@ -14,7 +14,6 @@ use happens_before::explore::vary::{MessageType, Scope, Variation};
 use happens_before::explore::{Counter, Tally};
 use happens_before::language::Diagnostic;
 use happens_before::run::{Run, VerdictStatus, seconds, words_of};
-use happens_before::world::jobs::{Checkpoints, Checks};
 use happens_before::world::{
     EventId, Flight, Limit, Processes, Protocol, TraceEvent, TraceEventKind, World,
 };

@@ -5,7 +5,7 @@ use crate::challenges::{self, Challenge};
 use crate::live::Transcript;
 use crate::tape::Tape;
 use happens_before::declare::{
-    Argument, CheckInfo, Declaration, Family, FaultModel, Field, Names, NodeKind, Operation,
+    Argument, CheckInfo, Declaration, Family, FaultModel, Field, NodeKind, Operation,
     Parameter, StateKind, Symbol, Unit, choice, event, message, parameter,
 };
 use happens_before::process::NodeId;

@@ -73,7 +73,6 @@ pub use tape::{Sandbox, interruptible};
 use happens_before::declare::Declaration;
 use happens_before::explore::vary::MessageType;
 use happens_before::protocols::{self, Registered};
-use happens_before::world::jobs::Checkpoints;
 use happens_before::world::{Flight, Processes, World};
 use happens_before_histories::Report;
 use process::Maelstrom;

@@ -17,7 +17,6 @@ use happens_before::language::{Diagnostic, parse};
 use happens_before::process::NodeId;
 use happens_before::run::{self, Run, world_among};
 use happens_before::view::Status;
-use happens_before::world::jobs::{Checks, Guests};
 use happens_before::world::{Loss, TraceEvent, TraceEventKind, World};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

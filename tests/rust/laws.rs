@@ -11,7 +11,6 @@ use happens_before::process::NodeId;
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::{BYTES_MAX, Run, compare};
 use happens_before::view::{Cell, Safety, Status};
-use happens_before::world::jobs::Pictures;
 use happens_before::world::{Clock, DiskState, Loss, TimerSlot, TraceEvent, TraceEventKind};
 use std::collections::BTreeMap;
 

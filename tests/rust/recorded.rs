@@ -467,7 +467,13 @@ fn stored_recordings_open_with_all_their_events_and_diagrams() {
             let own = verdicts.pop().expect("a verdict");
             assert_eq!((&*own.plain, own.fails), (property, true));
         }
-        assert_eq!(serde_json::to_value(verdicts).expect("JSON"), end["verdicts"], "{title}");
+        let mut verdicts = serde_json::to_value(verdicts).expect("JSON");
+        for verdict in verdicts.as_array_mut().expect("a list") {
+            let status = verdict.as_object_mut().and_then(|it| it.remove("status"));
+            let is_not_judged = verdict["detail"].as_str().unwrap().starts_with("not judged: ");
+            assert_eq!(status == Some("not judged".into()), is_not_judged, "{title}");
+        }
+        assert_eq!(verdicts, end["verdicts"], "{title}");
     }
 }
 

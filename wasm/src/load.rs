@@ -6,7 +6,6 @@ use happens_before::declare::Parameter;
 use happens_before::picture::{Group, Size, request_trace};
 use happens_before::process::NodeId;
 use happens_before::run::Measurements;
-use happens_before::world::jobs::Configuration;
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 

@@ -9,7 +9,7 @@ use happens_before::catalogue::CATALOGUE;
 use happens_before::protocols::Registered;
 use happens_before::protocols::raft::Invariants;
 use happens_before::run::{Run, world_among};
-use happens_before::world::jobs::Checks as _;
+use  as _;
 
 /// Whether Raft's invariants are judged after every handler.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

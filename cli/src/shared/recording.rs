@@ -3,7 +3,6 @@
 use happens_before::recorded::{ExternalViolation, Line, record_sampled};
 use happens_before::run::Run;
 use happens_before::world::World;
-use happens_before::world::jobs::Configuration;
 use happens_before_maelstrom::{Blame, Live};
 use std::io::{self, Write};
 use std::path::Path;

@@ -6,7 +6,6 @@ use crate::declare::CheckKind;
 use crate::language::{Expectation, Kind, Property, Scenario};
 use crate::run::{Claim, ClaimKind, ClaimStatus, Verdict, VerdictStatus, why_switched_off};
 use crate::world::World;
-use crate::world::jobs::Configuration;
 use alloc::string::{String, ToString};
 
 /// In how many runs a check had each verdict.

@@ -9,7 +9,6 @@ use crate::language::{Diagnostic, parse};
 use crate::process::NodeId;
 use crate::protocols::{DECLARATIONS, find};
 use crate::run::expand_chaos;
-use crate::world::jobs::{Configuration, Operations};
 use crate::world::{
     EventId, Kernel, LineClass, Loss, NONE, TraceEvent, TraceEventKind, link_setting_code,
 };

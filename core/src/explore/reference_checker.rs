@@ -6,7 +6,6 @@ use crate::declare::Family;
 use crate::process::NodeId;
 use crate::view::{Safety, Status};
 use crate::world::World;
-use crate::world::jobs::Pictures;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;

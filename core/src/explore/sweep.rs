@@ -14,7 +14,6 @@ use crate::language::{Expectation, Kind, Property, Scenario, check_index};
 use crate::protocols::{PROTOCOLS, Registered};
 use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, Judge, read, why_switched_off, world_of};
 use crate::view::Status;
-use crate::world::jobs::{Checks, Configuration};
 use crate::world::{LineClass, TraceEvent, TraceEventKind, World};
 use alloc::format;
 use alloc::string::{String, ToString};

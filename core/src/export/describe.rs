@@ -10,7 +10,6 @@ use crate::picture::{Shape, Stage};
 use crate::process::NodeId;
 use crate::run::{Run, VerdictStatus, seconds};
 use crate::view::{NodeView, StageView, Status};
-use crate::world::jobs::Pictures;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -6,7 +6,6 @@ use super::is_fault;
 use crate::machine::{OperationData, OperationKind, OperationOutcome, Text};
 use crate::order::CompactSort;
 use crate::run::{FlagView, Run};
-use crate::world::jobs::Operations;
 use crate::world::{DISK_WORDS, LINK_SETTING_WORDS, NO_NODE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;

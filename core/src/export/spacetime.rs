@@ -9,7 +9,6 @@ use crate::picture::{Size, Words};
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::view::{Flight, StageView, Status};
-use crate::world::jobs::Operations;
 use crate::world::{NO_NODE, TraceEvent, TraceEventKind};
 use alloc::string::String;
 use alloc::vec::Vec;

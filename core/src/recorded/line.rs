@@ -210,6 +210,26 @@ pub struct ViolationLine {
     pub cause_t: Option<u64>,
 }
 
+/// A [`Verdict`], with the fields of the same names.
+#[derive(Serialize)]
+pub struct VerdictLine {
+    plain: String,
+    formal: String,
+    outcome: &'static str,
+    detail: String,
+    expected: bool,
+    line: u32,
+    fails: bool,
+}
+
+impl From<Verdict> for VerdictLine {
+    fn from(verdict: Verdict) -> VerdictLine {
+        let outcome = verdict.outcome();
+        let Verdict { plain, formal, detail, expected, line, fails, .. } = verdict;
+        VerdictLine { plain, formal, outcome, detail, expected, line, fails }
+    }
+}
+
 /// The last line.
 #[derive(Serialize)]
 pub struct End {
@@ -220,7 +240,7 @@ pub struct End {
     /// The first violation of each check.
     pub violations: Vec<ViolationLine>,
     /// The verdict on each check and expectation.
-    pub verdicts: Vec<Verdict>,
+    pub verdicts: Vec<VerdictLine>,
     /// The captions that were shown. Those of the [narration](crate::run::Run::story) have line 0.
     pub captions: Vec<Beat>,
     /// How many captions the scenario has.

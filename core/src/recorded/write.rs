@@ -12,7 +12,6 @@ use crate::diagram::Diagram;
 use crate::measure::Measure;
 use crate::run::{Measurements, Run, is_routine};
 use crate::view::{Flight, MessageView, NodeView, StageView};
-use crate::world::jobs::{Guests, Operations, Pictures};
 use crate::world::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
@@ -451,7 +450,7 @@ fn end_line(run: &Run, until_us: u64, external: Option<ExternalViolation>) -> En
         end: until_us,
         digest: run.digest(),
         violations: run.violations().iter().map(checked).chain(external.map(reported)).collect(),
-        verdicts: run.verdicts(),
+        verdicts: run.verdicts().into_iter().map(Into::into).collect(),
         captions,
         captions_total,
         points: run.caption_points(),

@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::world::TraceEventKind;
-use crate::world::jobs::Checks;
 use alloc::format;
 
 const SCENARIO: &str = "scenario \"smoke\"\nprotocol raft\nnodes 5\nseed 7\n\

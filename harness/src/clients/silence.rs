@@ -7,7 +7,6 @@ use crate::properties::calm_clause;
 use happens_before::machine::{OperationKind, Text};
 use happens_before::run::seconds;
 use happens_before::world::World;
-use happens_before::world::jobs::Operations;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The name of the check that a silent store violates.

@@ -8,7 +8,6 @@ use happens_before::language::{ChaosKind, Failures, OperationCall, Scenario, Spa
 use happens_before::machine::{OperationKind, Text};
 use happens_before::process::NodeId;
 use happens_before::world::World;
-use happens_before::world::jobs::{Checks, Operations};
 use std::collections::BTreeSet;
 
 /// The check's name.

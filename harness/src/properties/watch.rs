@@ -12,7 +12,6 @@ use happens_before::language::{Action, Selector};
 use happens_before::process::NodeId;
 use happens_before::run::seconds;
 use happens_before::view::Status;
-use happens_before::world::jobs::Configuration;
 use happens_before::world::{LineClass, Loss, TraceEvent, TraceEventKind, World};
 use std::collections::BTreeSet;
 use std::ops::Range;

@@ -3,7 +3,6 @@
 use crate::gossip::Gossip;
 use crate::library::ms;
 use happens_before_test::happens_before::protocols::raft::Raft;
-use happens_before_test::happens_before::world::jobs::Pictures;
 use happens_before_test::{Cluster, Harness, Io, Node, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 

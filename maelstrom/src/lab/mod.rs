@@ -39,7 +39,6 @@ pub(crate) use {declare::check::PROGRESS, protocol::RaftLab, report::Reports};
 use happens_before::check::{Judgement, Violation};
 use happens_before::explore::vary::{Scope, Variation};
 use happens_before::run::Run;
-use happens_before::world::jobs::Checkpoints;
 use happens_before::world::{Processes, World};
 
 /// The protocol's description, in Markdown.

@@ -4,7 +4,6 @@ use super::fake::run;
 use crate::test_seeds::random_seeds;
 use crate::{CHALLENGES, DECLARATIONS, Distribution, Nemesis, Options, Topology};
 use happens_before::language::{parse, set_program};
-use happens_before::run::VerdictStatus;
 
 #[test]
 fn a_program_survives_printing_with_any_characters() {

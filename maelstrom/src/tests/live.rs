@@ -7,7 +7,6 @@ use crate::{Command, Distribution, Live, Nemesis, Options, Targets, Workload, hi
 use happens_before::draw::Purpose;
 use happens_before::recorded::record;
 use happens_before::rng::Rng;
-use happens_before::world::jobs::Checks;
 use std::collections::{BTreeMap, VecDeque};
 
 /// Runs a test until its clients have finished, and counts the processes that it starts.

@@ -7,9 +7,8 @@ use crate::{PROTOCOLS, summary};
 use happens_before::diagram::Panel;
 use happens_before::explore::Shrink;
 use happens_before::export::{Still, still};
-use happens_before::run::{Stop, VerdictStatus, words_of};
+use happens_before::run::{Stop, words_of};
 use happens_before::world::TraceEventKind;
-use happens_before::world::jobs::Explanations;
 
 const SPLIT: &str = "at 500ms partition n0 | n1 n2";
 

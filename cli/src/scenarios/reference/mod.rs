@@ -15,8 +15,6 @@ use crate::shared::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::language::resolve_protocol;
 use happens_before_maelstrom::DECLARATIONS;
-use serde::Serialize;
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 /// The arguments of `reference`.

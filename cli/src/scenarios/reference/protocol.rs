@@ -9,10 +9,9 @@ use happens_before::declare::{
     Argument, Bug, CommandArgument, Conditional, Declaration, Parameter, Promise, Symbol, Unit,
     UntoleratedFault,
 };
-use happens_before::declare::{Mode, Names};
+use happens_before::declare::{Mode};
 use happens_before::export::key_instant;
 use happens_before::faults::FAULTS;
-use happens_before::language::resolve_protocol;
 use happens_before::language::{Range, Scenario};
 use happens_before::language::{check_words, parse};
 use happens_before::protocols::DECLARATIONS;

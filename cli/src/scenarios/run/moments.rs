@@ -4,7 +4,6 @@
 use happens_before::declare::Family;
 use happens_before::run::{AppliedAction, Run};
 use happens_before::view::Status as NodeStatus;
-use happens_before::world::jobs::Operations;
 use happens_before::world::{TraceEvent, TraceEventKind};
 use serde::Serialize;
 

@@ -8,7 +8,6 @@ use happens_before::diagram::duration_text;
 use happens_before::run::{
     Claim, ClaimKind, ClaimStatus, Claims, Conclusion, VerdictStatus, seconds,
 };
-use happens_before::world::jobs::Configuration;
 use happens_before_maelstrom::lab::Coverage;
 use happens_before_maelstrom::{
     self as maelstrom, Live, Options, Quantiles, Summary, common_errors, summary,

@@ -8,7 +8,6 @@ use crate::chunks::Chunked;
 use crate::declare::Bug;
 pub(crate) use crate::play::{holds, passes, play, play_unjudged};
 use crate::process::{EffectOf, NodeId};
-use crate::world::jobs::Explanations;
 use crate::world::{Protocol, Registered, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -5,8 +5,6 @@ use super::layout::{Shape, Size};
 use super::pen::Pen;
 use super::sheet::{Theme, Words, sheet};
 use super::{Group, Stage, moving, words};
-use crate::declare::Declaration;
-use crate::view::StageView;
 use alloc::string::String;
 
 /// Free space below the drawing, px.

@@ -2,7 +2,7 @@
 
 use super::layout::{Layout, Outline};
 use super::*;
-use crate::declare::{Family, Symbol};
+use crate::declare::{Declaration, Family, Symbol};
 use crate::view::{
     Accused, Cell, Flight, Ghost, Gone, MessageView, MovedNode, NodeFault, NodeView, Safety,
     StageView, Status, TimerView, Votes,

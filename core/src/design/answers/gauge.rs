@@ -8,7 +8,6 @@ use crate::diagram::duration_text;
 use crate::measure::SAMPLE_US;
 use crate::run::Run;
 use crate::world::World;
-use crate::world::jobs::Designs;
 use alloc::format;
 use alloc::string::String;
 

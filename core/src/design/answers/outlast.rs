@@ -8,7 +8,6 @@ use super::measurements::subjects;
 use crate::design::{Design, Metric, Period, Setting, Subject, Unit};
 use crate::diagram::duration_text;
 use crate::world::World;
-use crate::world::jobs::Designs;
 use alloc::format;
 use alloc::string::String;
 

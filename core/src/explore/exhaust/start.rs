@@ -6,7 +6,6 @@ use crate::declare::{Argument, Operation};
 use crate::language::{DiskFault, OperationCall};
 use crate::process::{EffectOf, NodeId};
 use crate::view::Status;
-use crate::world::jobs::Checkpoints;
 use crate::world::{Input, Processes, World};
 use alloc::string::ToString;
 use alloc::vec::Vec;

@@ -5,7 +5,6 @@ use crate::declare::{CheckKind, Declaration};
 use crate::explore::check_counts;
 use crate::explore::sweep::STEPS_MAX;
 use crate::language::{Action, DiskFault, Fate, Kind, LinkSetting, Scenario};
-use crate::world::jobs::{Checks, Configuration, Operations};
 use crate::world::{Limit, Loss, TraceEvent, TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::string::ToString;

@@ -5,7 +5,6 @@ use super::rules::MessageFault;
 use super::traffic::Sent;
 use crate::language::{Action, Fate, Link, MessageName};
 use crate::process::NodeId;
-use crate::world::jobs::Configuration;
 use crate::world::{Flight, World};
 use alloc::vec::Vec;
 

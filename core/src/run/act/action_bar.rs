@@ -7,7 +7,6 @@ use crate::process::NodeId;
 use crate::run::{Presentation, Run};
 use crate::view::Status;
 use crate::world::LineClass;
-use crate::world::jobs::{Operations, Pictures};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -9,7 +9,6 @@ use crate::process::NodeId;
 use crate::run::{ActionView, Run};
 use crate::view::Status;
 use crate::world::LineClass;
-use crate::world::jobs::{Explanations, Stepping};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -7,7 +7,6 @@ use crate::language::{Action, Link, NodeName, Span, parse_action};
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::view::Status;
-use crate::world::jobs::{Explanations, Pictures};
 use crate::world::{Held, LinkSettings};
 use alloc::format;
 use alloc::string::{String, ToString};

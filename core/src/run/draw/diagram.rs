@@ -11,7 +11,6 @@ use crate::run::judge::properties::threshold;
 use crate::run::measure::outages::Outages;
 use crate::run::narration::names::Names;
 use crate::run::{Presentation, Run};
-use crate::world::jobs::Pictures;
 use crate::world::{EventId, TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::format;

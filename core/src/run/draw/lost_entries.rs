@@ -8,7 +8,6 @@ use crate::declare;
 use crate::process::{Cells, NodeId};
 use crate::run::Run;
 use crate::view::{Cell, Ghost, Gone, Status};
-use crate::world::jobs::Pictures;
 use crate::world::{EventId, TraceEvent, TraceEventKind, World};
 use alloc::vec::Vec;
 use core::cell::RefCell;

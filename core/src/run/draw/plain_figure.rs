@@ -6,7 +6,6 @@ use crate::diagram::{Chip, Diagram};
 use crate::language::shorten;
 use crate::process::NodeId;
 use crate::run::Run;
-use crate::world::jobs::Pictures;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

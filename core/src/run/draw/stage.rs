@@ -10,7 +10,6 @@ use crate::run::explain::active_faults;
 use crate::view::{
     Accused, Flight as Fate, MessageView, NodeView, StageView, Status, TimerView, recent_losses,
 };
-use crate::world::jobs::{Checks, Explanations, Operations, Pictures};
 use crate::world::{Cause, Flight, Held, TimerSlot, TraceEvent};
 use alloc::format;
 use alloc::string::{String, ToString};

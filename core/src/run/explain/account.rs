@@ -4,7 +4,6 @@
 use crate::declare::{EventKind, WORLD_EVENTS};
 use crate::run::play::event_fields::{raised_of, value_of};
 use crate::run::{Run, words_of};
-use crate::world::jobs::Pictures;
 use crate::world::{EventId, NONE, Raised, TraceEvent, TraceEventKind};
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -4,7 +4,6 @@ use crate::declare::Declaration;
 use crate::language::{Action, Shift, Span};
 use crate::process::NodeId;
 use crate::run::Run;
-use crate::world::jobs::Guests;
 use crate::world::{DISK_WORDS, NO_NODE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;

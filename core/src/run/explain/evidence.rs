@@ -2,7 +2,6 @@
 
 use crate::check::{Citation, Evidence, Violation};
 use crate::run::Run;
-use crate::world::jobs::Operations;
 use crate::world::{EventId, NONE};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;

@@ -3,7 +3,6 @@
 use crate::process::NodeId;
 use crate::run::{Run, seconds};
 use crate::view::Status;
-use crate::world::jobs::Pictures;
 use crate::world::{Node, World};
 use alloc::format;
 use alloc::string::{String, ToString};

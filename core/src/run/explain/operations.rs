@@ -1,7 +1,6 @@
 //! Lists the clients' operations.
 
 use crate::run::Run;
-use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
 

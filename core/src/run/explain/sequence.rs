@@ -5,7 +5,6 @@ use crate::diagram::{Causes, Stall};
 use crate::picture::sequence::{Source, Transcript};
 use crate::run::Run;
 use crate::run::narration::Phrases;
-use crate::world::jobs::{Operations, Pictures};
 use crate::world::{EventId, TraceEvent};
 use alloc::collections::BTreeMap;
 use alloc::string::String;

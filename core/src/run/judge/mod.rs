@@ -25,7 +25,6 @@ use crate::check::Judgement;
 use crate::declare::{Conditional, Declaration};
 use crate::language::{Expectation, Kind, Property, Scenario, Total, check_index};
 use crate::measure::{INTERVALS, SAMPLE_US};
-use crate::world::jobs::Pictures;
 use crate::world::{TraceEvent, World, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

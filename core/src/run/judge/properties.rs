@@ -7,7 +7,6 @@ use crate::process::NodeId;
 use crate::run::explain::inspect::status_word;
 use crate::view::Status;
 use crate::world::World;
-use crate::world::jobs::{Checks, Configuration, Designs, Operations, Pictures};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_sim::design::{Period, Threshold};

@@ -9,7 +9,6 @@ use crate::declare::CheckKind;
 use crate::language::{Property, check_index};
 use crate::run::seconds;
 use crate::world::World;
-use crate::world::jobs::Checks;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::ops::Range;

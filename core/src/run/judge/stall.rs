@@ -6,7 +6,6 @@ use crate::measure::{Measure, Meter};
 use crate::process::NodeId;
 use crate::view::Status;
 use crate::world::World;
-use crate::world::jobs::{Checks, Configuration, Explanations, Operations, Pictures};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

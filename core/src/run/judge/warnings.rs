@@ -10,7 +10,6 @@ use crate::language::{
 };
 use crate::run::Run;
 use crate::run::play::line_effects::rank_of;
-use crate::world::jobs::Operations;
 use crate::world::{Command, LineClass};
 use alloc::format;
 use alloc::string::{String, ToString};

@@ -4,7 +4,6 @@
 use crate::declare::Family;
 use crate::process::NodeId;
 use crate::run::Run;
-use crate::world::jobs::Operations;
 use crate::world::{EventId, NONE, TraceEvent, TraceEventKind};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -7,7 +7,6 @@ use crate::process::NodeId;
 use crate::run::act::action_bar::action;
 use crate::run::{ActionView, Run};
 use crate::view::Status;
-use crate::world::jobs::Designs;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;

@@ -3,7 +3,6 @@
 use crate::diagram::duration_text;
 use crate::measure::Measure;
 use crate::run::Run;
-use crate::world::jobs::Pictures;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;

@@ -6,7 +6,6 @@ use super::counts::Counts;
 use crate::declare::Family;
 use crate::run::{Path, Run};
 use crate::world::TraceEventKind;
-use crate::world::jobs::Operations;
 use alloc::format;
 use alloc::vec::Vec;
 

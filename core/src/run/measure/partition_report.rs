@@ -6,7 +6,6 @@ use crate::declare::Family;
 use crate::machine::{OperationData, Text};
 use crate::process::NodeId;
 use crate::run::Run;
-use crate::world::jobs::{Operations, Pictures};
 use crate::world::{Operation, TraceEventKind};
 use alloc::collections::BTreeSet;
 use alloc::format;

@@ -6,7 +6,6 @@ use crate::protocols::DECLARATIONS;
 use crate::rng::Rng;
 use crate::run::{PartitionReport, Run, VerdictStatus};
 use crate::test_seeds::test_seeds;
-use crate::world::jobs::{Operations, Pictures};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -24,7 +24,6 @@ pub(super) mod wording;
 use super::{Beat, Run};
 use crate::declare::CheckKind;
 use crate::world::TraceEventKind;
-use crate::world::jobs::Explanations;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

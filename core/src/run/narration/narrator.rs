@@ -15,7 +15,6 @@ use crate::language::{Action, CAPTIONS_MAX, Selector, TRAITOR};
 use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::process::NodeId;
 use crate::run::{Beat, Run};
-use crate::world::jobs::{Operations, Pictures};
 use crate::world::{Loss, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::rc::Rc;

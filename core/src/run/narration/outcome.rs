@@ -9,7 +9,6 @@ use crate::language::{listed, shorten};
 use crate::measure::Measure;
 use crate::run::{Run, seconds};
 use crate::view::Status;
-use crate::world::jobs::{Explanations, Operations, Pictures};
 use crate::world::{Operation, Question, Reason, Situation, World};
 use alloc::format;
 use alloc::string::String;

@@ -6,7 +6,6 @@ use crate::explore::random_text_of;
 use crate::protocols::DECLARATIONS;
 use crate::rng::Rng;
 use crate::run::{Beat, Run};
-use crate::world::jobs::{Checks, Explanations, Operations};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use alloc::{format, vec};

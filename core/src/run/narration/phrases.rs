@@ -9,7 +9,6 @@ use crate::diagram::message_type;
 use crate::language::{Action, shorten};
 use crate::process::NodeId;
 use crate::run::{Run, sentence};
-use crate::world::jobs::{Operations, Pictures};
 use crate::world::{EventId, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;

@@ -5,7 +5,6 @@ use super::outcome;
 use super::sentences::Sentences;
 use crate::diagram::duration_text;
 use crate::run::{Beat, Run};
-use crate::world::jobs::Explanations;
 use crate::world::{Situation, TraceEvent, TraceEventKind, World};
 use alloc::format;
 use alloc::string::String;

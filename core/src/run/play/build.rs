@@ -5,7 +5,6 @@ use crate::language::{Diagnostic, Kind, Name, Scenario, Statement, expand, parse
 use crate::process::{NodeId, Role};
 use crate::protocols::Registered;
 use crate::view::Status;
-use crate::world::jobs::{Configuration, Designs, Guests};
 use crate::world::{
     Clock, DiskState, Kernel, Links, Model, Node, Plan, Setup, WallClock, World, role_at,
 };

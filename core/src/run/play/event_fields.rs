@@ -4,7 +4,6 @@
 use crate::declare::Field;
 use crate::language::shorten;
 use crate::process::NodeId;
-use crate::world::jobs::Operations;
 use crate::world::{self, Raised, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 

@@ -3,7 +3,6 @@
 use super::trace::{Trace, Window, is_routine};
 use crate::check::Violation;
 use crate::run::Run;
-use crate::world::jobs::Explanations;
 use crate::world::{Cause, EventId, NONE, TraceEvent};
 use alloc::vec::Vec;
 

@@ -16,11 +16,11 @@ mod situation;
 mod tests;
 mod why_not;
 
-pub use self::client::{Client, Open};
+pub use self::client::{Client};
 pub use check::Invariants;
 pub use declare::Config;
-pub use message::{Content, Message, Phase, Record, Round, Tag};
-pub use replica::{Register, Replica};
+pub use message::{Content, Message, Record};
+pub use replica::{Replica};
 pub use rules::{Rule, Rules};
 
 use crate::kit::*;

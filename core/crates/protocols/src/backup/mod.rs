@@ -16,9 +16,9 @@ mod why_not;
 
 pub use check::Invariants;
 pub use declare::{Config, Mode};
-pub use message::{Append, Appended, Message, Outcome, Record, Status};
+pub use message::{Message, Outcome, Record};
 pub use rules::{Rule, Rules};
-pub use server::{Progress, Role, Server};
+pub use server::{Role, Server};
 
 use crate::common::checks::survival::judge_survival;
 use crate::common::parts::epoch_log::Entry;

@@ -18,8 +18,8 @@ mod why_not;
 
 pub use check::Invariants;
 pub use declare::{Config, Order};
-pub use group::{Delivered, Group};
-pub use message::{Item, Message, Post, Record};
+pub use group::{Delivered};
+pub use message::{Message, Record};
 pub use rules::{Rule, Rules};
 pub use server::Server;
 

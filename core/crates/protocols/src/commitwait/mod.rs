@@ -24,9 +24,9 @@ mod why_not;
 pub use self::client::Client;
 pub use check::Invariants;
 pub use declare::Config;
-pub use message::{Answer, Anything, Found, Message, Record, Transaction, Version, Wish};
+pub use message::{Answer, Anything, Message, Record, Transaction, Wish};
 pub use rules::{Rule, Rules};
-pub use server::{Commit, Server};
+pub use server::{Server};
 
 use crate::common::checks::deferred::judge_so_far;
 use crate::common::checks::remains::as_concluded;

@@ -15,4 +15,3 @@ pub(crate) mod random;
 pub(crate) mod testing;
 pub(crate) mod traffic;
 
-pub use parts::{channel, epoch_log};

@@ -139,7 +139,6 @@ impl Case<'_> {
 #[cfg(test)]
 mod tests {
     use crate::testing::play;
-    use crate::world::jobs::Explanations;
 
     #[test]
     fn each_violation_is_traced_to_its_cause() {

@@ -22,7 +22,7 @@ mod why_not;
 
 pub use declare::{Config, Kind, Verdict};
 pub use member::Member;
-pub use message::{Message, Nothing, Order, Record, Standing, View};
+pub use message::{Message, Nothing, Order, Record, Standing};
 pub use rules::{Rule, Rules};
 
 use crate::common::checks::remains::nothing_at_stake;

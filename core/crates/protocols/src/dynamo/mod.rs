@@ -22,10 +22,10 @@ mod why_not;
 pub use self::client::Client;
 pub use check::Invariants;
 pub use declare::{Config, Quorum};
-pub use message::{Hashes, Leaves, Message, Objects, Op, Record};
-pub use object::{Dot, Object, Seen, Version};
+pub use message::{Message, Record};
+pub use object::{Object, Version};
 pub use rules::{Rule, Rules};
-pub use server::{Hint, Kept, Kind, Pending, Server};
+pub use server::{Kept, Kind, Server};
 
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};

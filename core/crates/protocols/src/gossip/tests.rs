@@ -10,7 +10,6 @@ use crate::kit::TraceEvent;
 use crate::process::NodeId;
 use crate::testing::{self, Witness, play};
 use crate::world::TraceEventKind;
-use crate::world::jobs::Checks;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

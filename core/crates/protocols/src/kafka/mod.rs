@@ -22,9 +22,8 @@ mod why_not;
 
 pub use broker::{Broker, Role};
 pub use check::Invariants;
-pub use cluster::Node as ClusterNode;
 pub use controller::Controller;
-pub use message::{Brokers, EpochEnd, EpochRequest, Fetch, Fetched, Message, Partition, Record};
+pub use message::{Brokers, Message, Partition, Record};
 pub use rules::{Rule, Rules};
 
 use crate::common::checks::survival::judge_survival;

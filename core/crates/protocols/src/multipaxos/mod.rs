@@ -16,10 +16,10 @@ mod tests;
 mod why_not;
 
 pub use check::Invariants;
-pub use log::{Log, Slot};
-pub use message::{Accept, Ballot, Message, Record, Value, Vote};
+pub use log::{Slot};
+pub use message::{Ballot, Message, Record};
 pub use rules::{Rule, Rules};
-pub use server::{Leading, Preparing, Proposal, Role, Server};
+pub use server::{Role, Server};
 
 use crate::common::checks::survival::judge_survival;
 use crate::kit::*;

@@ -20,7 +20,7 @@ mod why_not;
 
 pub use check::Invariants;
 pub use declare::{Algorithm, Config};
-pub use message::{Body, Message, Stamp, Started};
+pub use message::{Message, Started};
 pub use rules::{Rule, Rules};
 pub use server::{Server, Want};
 

@@ -25,13 +25,10 @@ mod tests;
 mod why_not;
 
 pub use declare::Config;
-pub use filter::{Filter, STAGES, Sample};
-pub use host::{Association, Correction, Host, Taken};
-pub use message::{Answer, Call, Message, Midnight, Reply};
+pub use host::{Association, Host};
+pub use message::{Answer, Call, Message, Midnight};
 pub use rules::{Rule, Rules};
-pub use server::{Duty, Measured, Server};
-pub use source::Source;
-pub use strata::Root;
+pub use server::{Duty, Server};
 
 use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::client::Served;

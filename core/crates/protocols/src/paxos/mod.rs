@@ -19,9 +19,11 @@ mod why_not;
 pub use check::Invariants;
 pub use declare::Config;
 pub use machine::{Chosen, Decree, Propose};
-pub use message::{Ballot, Message, Proposal, Record, Value};
+#[cfg(test)]
+use message::Value;
+pub use message::{Ballot, Message, Record};
 pub use rules::{Rule, Rules};
-pub use server::{Attempt, Server, Vote};
+pub use server::{Attempt, Server};
 
 use crate::kit::*;
 use declare::State;

@@ -21,14 +21,14 @@ mod why_not;
 pub use check::Invariants;
 pub use configuration::Configuration;
 pub use declare::Config;
-pub use log::Log;
+#[cfg(test)]
+use message::{AppendEntries, Appended, InstallSnapshot, Installed, Later, Outcome, RequestVote, Vote};
+#[cfg(test)]
+use {server::Progress, snapshot::Item, snapshot::Snapshot};
 pub use message::{
-    AppendEntries, Appended, Compacted, Content, Entries, Entry, InstallSnapshot, Installed, Later,
-    Message, Outcome, Record, RequestVote, Vote,
-};
+    Compacted, Content, Entries, Entry, Message, Record, };
 pub use rules::{Rule, Rules};
-pub use server::{Partial, Progress, ReadMode, Role, Sending, Server};
-pub use snapshot::{Item, Sessions, Snapshot};
+pub use server::{ReadMode, Role, Server};
 
 pub(crate) use declare::{Event, Kind, State};
 

@@ -21,7 +21,7 @@ pub use self::client::{Client, Phase};
 pub use check::Invariants;
 pub use declare::Config;
 pub use instance::Instance;
-pub use message::{Message, Mine, Record};
+pub use message::{Message, Record};
 pub use rules::{Rule, Rules};
 
 use crate::common::checks::deferred::judge_so_far;

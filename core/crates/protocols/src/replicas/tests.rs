@@ -4,7 +4,6 @@ use super::declare::Rule;
 use crate::common::testing::pictures::diagram_at;
 use crate::test_seeds::random_seeds;
 use crate::testing::{play, random_runs_find, violated};
-use crate::world::jobs::Operations;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -29,7 +29,6 @@ mod wire;
 pub use declare::Config;
 pub use message::{Call, Counter, Key, Message, Method, Payload, Record, Total};
 pub use rules::{Rule, Rules};
-pub use wire::Bytes;
 
 use crate::common::checks::deferred::judge_so_far;
 use crate::common::checks::remains::as_concluded;

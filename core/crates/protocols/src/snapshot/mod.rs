@@ -23,11 +23,11 @@ mod situation;
 mod tests;
 mod why_not;
 
-pub use branch::{Branch, Channel, Collected, Recording};
+pub use branch::{Branch, Channel, Recording};
 pub use check::Invariants;
-pub use checkpoint::{Checkpoint, Offer, Record};
+pub use checkpoint::{Record};
 pub use declare::Config;
-pub use message::{Body, Message, Report};
+pub use message::{Body, Message};
 pub use rules::{Rule, Rules};
 
 use crate::kit::*;

@@ -10,7 +10,6 @@ use crate::language::listed;
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::run::narration::Phrases;
-use crate::world::jobs::Operations;
 use crate::world::{EventId, TraceEvent, TraceEventKind as Kind};
 use alloc::format;
 use alloc::string::String;

@@ -6,7 +6,6 @@ use super::{Failure, REPLAY_STEPS_MAX};
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::run::explain::inspect;
-use crate::world::jobs::Pictures;
 use crate::world::{EventId, World};
 use alloc::collections::BTreeMap;
 use alloc::string::String;

@@ -24,7 +24,6 @@ use crate::run::Run;
 use crate::run::narration::Phrases;
 use crate::run::play::build;
 use crate::world::EventId;
-use crate::world::jobs::Designs;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

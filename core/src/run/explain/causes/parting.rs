@@ -5,7 +5,6 @@ use crate::declare::Bug;
 use crate::language::Kind;
 use crate::run::Run;
 use crate::run::play::build;
-use crate::world::jobs::Pictures;
 use crate::world::{EventId, TraceEventKind, World};
 
 /// Where a run parts from the same run without its bugs.

@@ -7,7 +7,7 @@ use crate::diagram::message_fields;
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::run::narration::Phrases;
-use crate::world::jobs::Operations as _;
+use  as _;
 use crate::world::{EventId, TraceEvent, TraceEventKind as Kind};
 use alloc::format;
 use alloc::string::String;

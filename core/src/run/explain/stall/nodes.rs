@@ -8,7 +8,6 @@ use crate::picture::sequence::Recurrence;
 use crate::process::NodeId;
 use crate::run::narration::Phrases;
 use crate::run::{FieldChange, Run};
-use crate::world::jobs::Pictures;
 use crate::world::{EventId, TraceEvent, TraceEventKind as Kind, World};
 use alloc::collections::BTreeSet;
 use alloc::format;

@@ -5,7 +5,6 @@ use crate::declare::Family;
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::view::Status;
-use crate::world::jobs::{Explanations, Operations, Pictures};
 use crate::world::{Held, Operation, Question, Reason, TraceEvent, TraceEventKind, WhyNot};
 use alloc::format;
 use alloc::string::String;

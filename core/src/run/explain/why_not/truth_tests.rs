@@ -8,7 +8,6 @@ use crate::explore::random_text_of;
 use crate::protocols::{FOLDERS, Folder};
 use crate::test_seeds::random_seeds;
 use crate::view::Status;
-use crate::world::jobs::Operations;
 use crate::world::{EventId, Reason};
 use alloc::vec;
 

@@ -9,7 +9,6 @@ mod landmarks;
 mod window;
 
 use crate::run::EVENTS_MAX;
-use crate::world::jobs::{Configuration, Pictures};
 use crate::world::{EventId, Limit, TraceEvent, World};
 use alloc::vec::Vec;
 use core::ops::Range;

@@ -1,7 +1,6 @@
 //! Tests of the behaviour that the papers describe.
 
 use super::{play, violated};
-use crate::world::jobs::Operations;
 use alloc::string::String;
 
 const CALM: &str = "latency 10ms\ndisk 1ms\nset client-timeout 60s\n";

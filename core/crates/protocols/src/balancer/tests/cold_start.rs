@@ -4,7 +4,6 @@ use super::{measured, number, steady};
 use crate::balancer::declare::Event;
 use crate::kit::*;
 use crate::testing::diagram_after;
-use crate::world::jobs::Pictures;
 use alloc::format;
 use happens_before::run::Run;
 

@@ -10,7 +10,6 @@ mod sizes;
 use super::LoadBalancing;
 use crate::kit::*;
 use crate::testing::{field, play, random_runs_find, violated};
-use crate::world::jobs::Pictures;
 use alloc::format;
 use happens_before::run::Run;
 

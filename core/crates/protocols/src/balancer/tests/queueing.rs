@@ -5,7 +5,6 @@ use super::super::{LoadBalancing, Node};
 use crate::kit::*;
 use crate::testing::{assert_within_percent, process, world};
 use crate::world::World;
-use crate::world::jobs::Pictures;
 use alloc::format;
 
 /// Runs an open loop with next to no network delay, until so many requests are done.

@@ -5,7 +5,6 @@ use crate::process::NodeId;
 use crate::test_seeds::random_seeds;
 use crate::testing::field;
 use crate::view::Status;
-use crate::world::jobs::Checks;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

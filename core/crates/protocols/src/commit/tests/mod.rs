@@ -8,7 +8,6 @@ use super::message::Group;
 use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::testing::{field, play, violated};
-use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 

@@ -6,7 +6,6 @@ mod paper;
 mod random;
 
 use crate::testing::{play, violated};
-use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::Run;

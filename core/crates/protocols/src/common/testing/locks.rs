@@ -3,7 +3,6 @@
 use crate::declare::CheckKind;
 use crate::test_seeds::random_seeds;
 use crate::testing::{play, violated};
-use crate::world::jobs::Checks;
 use alloc::vec::Vec;
 use happens_before::catalogue::{CATALOGUE, FILES};
 use happens_before::explore::{System, Trial, promises};

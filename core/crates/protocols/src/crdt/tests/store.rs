@@ -5,7 +5,6 @@ use super::passes;
 use crate::check::tallies::{self, Add, Outcome};
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, random_runs_find, violated};
-use crate::world::jobs::Operations;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

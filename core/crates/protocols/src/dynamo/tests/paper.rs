@@ -4,7 +4,6 @@ use super::super::object::{Dot, Object, Seen, Version};
 use super::{play, violated};
 use crate::process::{NodeId, RequestId};
 use crate::test_seeds::random_seeds;
-use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::Run;

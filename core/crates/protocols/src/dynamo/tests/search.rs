@@ -5,7 +5,6 @@ use super::{play, violated};
 use crate::dynamo::declare::Invariant;
 use crate::language::{Action, Kind, parse};
 use crate::test_seeds::random_seeds;
-use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::explore::{CrossChecks, Shrink, judge_run, random_text_of};

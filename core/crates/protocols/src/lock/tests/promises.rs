@@ -3,7 +3,6 @@
 use super::{catalogue, play};
 use crate::common::testing::locks::{assert_every_check_fails_in_a_scenario, tries};
 use crate::testing::play_unjudged;
-use crate::world::jobs::Checks;
 use happens_before::explore::System;
 
 #[test]

@@ -6,7 +6,6 @@ mod random;
 use super::declare::Event;
 use crate::kit::TraceEvent;
 use crate::testing::{play, random_runs_find, violated};
-use crate::world::jobs::Checks;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -10,7 +10,6 @@ use crate::kit::*;
 use crate::process::Mark;
 use crate::test_seeds::random_seeds;
 use crate::testing::{Witness, field, play, process, random_runs_find, violated, world};
-use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 

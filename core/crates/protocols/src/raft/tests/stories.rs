@@ -3,7 +3,6 @@
 use super::Event;
 use crate::process::NodeId;
 pub(super) use crate::testing::{field, passes, violated};
-use crate::world::jobs::Pictures;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use happens_before::run::Run;

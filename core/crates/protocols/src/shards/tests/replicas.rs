@@ -5,7 +5,6 @@ use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, violated};
-use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 

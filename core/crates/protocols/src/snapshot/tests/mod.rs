@@ -5,7 +5,6 @@ mod picture;
 mod rollback;
 
 use crate::testing::{field, play, random_runs_find, violated};
-use crate::world::jobs::Checks;
 use alloc::format;
 use alloc::vec::Vec;
 

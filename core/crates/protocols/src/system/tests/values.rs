@@ -3,7 +3,6 @@
 use super::business::{LIKES, ORDERS, counted, whole};
 use super::*;
 use crate::test_seeds::test_seeds;
-use crate::world::jobs::Pictures;
 use happens_before_sim::design::{Metric, Period, Subject};
 
 /// A mean over independent runs, and its standard error.

@@ -2,7 +2,6 @@ use super::{answers, count, scenario, statements};
 use crate::kit::*;
 use crate::testing::{process, world};
 use crate::transactions::Transactions;
-use crate::world::jobs::Operations;
 use alloc::format;
 
 /// PostgreSQL's test `deadlock-hard`: each of eight transactions holds one lock and asks for the

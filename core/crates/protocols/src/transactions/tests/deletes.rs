@@ -5,7 +5,6 @@ use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;
 use crate::testing::field;
 use crate::transactions::declare::Control;
-use crate::world::jobs::Checks;
 use alloc::format;
 use happens_before::explore::promises;
 

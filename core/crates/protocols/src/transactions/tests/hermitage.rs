@@ -8,7 +8,6 @@
 use super::{answers, statements};
 use crate::kit::*;
 use crate::testing::play;
-use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::explore::promises;
 use happens_before::run::Run;

@@ -8,7 +8,6 @@ mod workloads;
 
 use crate::kit::*;
 use crate::testing::play;
-use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 

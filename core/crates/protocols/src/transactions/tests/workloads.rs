@@ -3,7 +3,6 @@ use crate::check::transactions::{History, Model, Op, Outcome, Transaction, check
 use crate::kit::*;
 use crate::test_seeds::test_seeds;
 use crate::transactions::declare::Control;
-use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 use std::println;

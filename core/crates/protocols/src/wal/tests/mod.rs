@@ -7,7 +7,6 @@ use super::store::{Entry, Store};
 use crate::kit::*;
 use crate::machine::Command;
 use crate::testing::{diagram_after, field, play, random_runs_find, violated};
-use crate::world::jobs::Checks;
 use alloc::format;
 
 fn entry(lsn: u64, command: Command) -> Entry {

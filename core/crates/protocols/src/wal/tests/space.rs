@@ -3,7 +3,6 @@
 use crate::common::testing::pictures::diagram_at;
 use crate::testing::{diagram_after, field, play, violated};
 use crate::wal::declare::Event;
-use crate::world::jobs::Checks;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
