@@ -42,7 +42,6 @@ struct Cli {
 #[derive(Subcommand)]
 enum Command {
     /// Play a scenario to its end, and print what happened and which checks hold.
-    #[command(alias = "play")]
     Run(run::Arguments),
     /// Show a scenario, a recording or a history in the browser.
     Open(open::Arguments),

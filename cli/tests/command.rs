@@ -11,7 +11,6 @@ fn a_run_prints_its_captions_and_its_verdicts() {
     for part in ["Good\nraft, 3 nodes, seed 7\n", "leads.”", "“In term 1.”", "n2 crashes."] {
         assert!(said.out.contains(part), "{part} in {}", said.out);
     }
-    assert_eq!(call(&["play", "-"], GOOD).out, said.out, "as everybody says");
     let digest = call(&["digest", "-"], GOOD).out;
     assert!(said.out.ends_with(&format!("digest {digest}")));
 

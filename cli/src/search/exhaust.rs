@@ -26,10 +26,10 @@ pub struct Limits {
     #[arg(long, value_name = "TIME")]
     from: Option<String>,
     /// Maximum terms (ballots, epochs) above the highest one at the start [default: 2]
-    #[arg(long, alias = "epochs", value_name = "NUMBER")]
+    #[arg(long, value_name = "NUMBER")]
     terms: Option<u64>,
     /// Maximum client requests, which become log entries [default: 1]
-    #[arg(long, alias = "entries", value_name = "NUMBER")]
+    #[arg(long, value_name = "NUMBER")]
     requests: Option<u8>,
     /// Maximum retries of requests that have already arrived [default: 0]
     #[arg(long, value_name = "NUMBER")]
