@@ -24,16 +24,15 @@ fn fenced(content: &str) -> String {
     format!("```happens-before\n{content}\n```\n")
 }
 
-/// A text in every encoding, with every line ending, with and without a byte order mark.
+/// A text in UTF-8 with and without a byte order mark and in UTF-16 with one, with LF and CRLF.
 fn variants(text: &str) -> Vec<Vec<u8>> {
     let mut all = Vec::new();
-    for ending in ["\n", "\r\n", "\r"] {
-        for mark in ["", "\u{feff}"] {
-            let text = mark.to_string() + &text.replace('\n', ending);
-            all.push(text.encode_utf16().flat_map(u16::to_le_bytes).collect());
-            all.push(text.encode_utf16().flat_map(u16::to_be_bytes).collect());
-            all.push(text.into_bytes());
-        }
+    for ending in ["\n", "\r\n"] {
+        let text = text.replace('\n', ending);
+        let marked = format!("\u{feff}{text}");
+        all.push(marked.encode_utf16().flat_map(u16::to_le_bytes).collect());
+        all.push(marked.encode_utf16().flat_map(u16::to_be_bytes).collect());
+        all.extend([marked.into_bytes(), text.into_bytes()]);
     }
     all
 }
@@ -72,18 +71,56 @@ fn update_changes_nothing_but_the_pin() {
 }
 
 #[test]
+fn updated_tables_have_the_encoding_and_the_line_endings_of_their_page() {
+    let page = "# Größe\n<!-- table: values -->\n<!-- end -->\n";
+    let place = folder("encodings-tables", &[("a.md", page)]);
+    assert_eq!(call_in(&place, "reference --update @a.md").code, HOLDS);
+    let filled = fs::read_to_string(place.join("a.md")).expect("the file");
+    assert_ne!(filled, page);
+    for (before, after) in variants(page).into_iter().zip(variants(&filled)) {
+        fs::write(place.join("a.md"), before).expect("a file");
+        assert_eq!(call_in(&place, "reference --update @a.md").code, HOLDS);
+        assert_eq!(fs::read(place.join("a.md")).expect("the file"), after);
+    }
+}
+
+#[test]
 fn a_file_that_cannot_be_decoded_is_refused_and_left_alone() {
     let place = folder("undecodable", &[("a.hb", "")]);
-    for (bytes, why) in [
-        (&b"protocol  raft\n# Gr\xf6\xdfe\n"[..], "line 2 is not valid UTF-8"),
-        (b"\xff\xfe#\0\n\0\x00\xd8a\0", "line 2 is not valid UTF-16"),
-        (b"\xff\xfe#\0a", "line 1 is not valid UTF-16"),
-        (b"\xff\xfe\0\0#\0\0\0", "UTF-32"),
+    let (utf8, endings) = ("save the file as UTF-8", "save the file with LF or CRLF");
+    for (bytes, cause, cure) in [
+        (&b"protocol  raft\n# Gr\xf6\xdfe\n"[..], "a.hb: line 2: this is not valid UTF-8", utf8),
+        (b"\xff\xfe#\0\n\0\x00\xd8a\0", "a.hb: line 2: this is not valid UTF-16", utf8),
+        (b"\xff\xfe\0\0#\0\0\0", "a.hb: line 1: this has NUL characters", utf8),
+        (b"#\0a\0\n\0", "UTF-16 without a byte order mark", utf8),
+        (b"protocol  raft\r# digest:\r", "carriage return without a line feed", endings),
     ] {
         fs::write(place.join("a.hb"), bytes).expect("a file");
-        assert_says(&call_in(&place, "fmt --write @a.hb"), UNREADABLE, why);
-        assert_eq!(fs::read(place.join("a.hb")).expect("the file"), bytes);
+        for line in ["fmt --write @a.hb", "test --update @a.hb"] {
+            let said = call_in(&place, line);
+            assert_says(&said, UNREADABLE, cause);
+            assert_says(&said, UNREADABLE, cure);
+            assert_eq!(fs::read(place.join("a.hb")).expect("the file"), bytes);
+        }
     }
+}
+
+#[test]
+fn a_resume_file_may_have_a_byte_order_mark_but_must_be_utf8() {
+    let place = folder("resume-encodings", &[("a.hb", GOOD), ("notes", "")]);
+    let (line, file) = ("sweep @a.hb --seeds 0..2 --resume @notes", place.join("notes"));
+    assert_eq!(call_in(&place, line).code, HOLDS);
+    let marked = format!("\u{feff}{}", fs::read_to_string(&file).expect("the file"));
+
+    let interrupted = [marked.as_bytes(), b"{\"of\":\"\xe2\x80\n"].concat();
+    fs::write(&file, &interrupted).expect("a file");
+    assert_eq!(call_in(&place, line).code, HOLDS);
+    assert_eq!(fs::read(&file).expect("the file"), interrupted, "no seed is played again");
+
+    let utf16: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    fs::write(&file, &utf16).expect("a file");
+    assert_says(&call_in(&place, line), UNREADABLE, "notes: it is in UTF-16LE; save it as UTF-8");
+    assert_eq!(fs::read(&file).expect("the file"), utf16);
 }
 
 #[cfg(unix)]

@@ -1,5 +1,7 @@
 //! Tests `check` and `causal` on the files and folders that real test tools produce.
 
+use flate2::{Compression, write::GzEncoder};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -50,6 +52,39 @@ fn check_finds_the_history_in_a_run_folder() {
     expect(&store, "check weak --consistency strict-serializable", 1, "impossible");
     expect(&store, "check other", 3, "this folder has no history.edn");
     expect(&store, "check latest --model kafka", 3, "kafka does not support");
+}
+
+#[test]
+fn only_a_file_named_gz_is_decompressed() {
+    let mut packer = GzEncoder::new(Vec::new(), Compression::fast());
+    packer.write_all(STALE.as_bytes()).unwrap();
+    let packed = packer.finish().unwrap();
+    let files: [(&str, &[u8]); 4] = [
+        ("run/history.edn.gz", &packed),
+        ("packed.edn", &packed),
+        ("cut.edn.gz", &packed[..packed.len() - 9]),
+        ("plain.edn.gz", STALE.as_bytes()),
+    ];
+    let place = folder("gzip", &files);
+    expect(&place, "check run", 1, "impossible");
+    expect(&place, "check packed.edn", 3, "unpack it if it is compressed");
+    expect(&place, "check cut.edn.gz", 3, "cut.edn.gz: it is not valid gzip");
+    expect(&place, "check plain.edn.gz", 3, "remove .gz from its name");
+}
+
+#[test]
+fn a_history_that_cannot_be_decoded_gets_no_verdict() {
+    let unmarked: Vec<u8> = STALE.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let code_page = [STALE.as_bytes(), b"{:process 2 :type :invoke :f :write :value \"\xe9\"}"];
+    let files: [(&str, &[u8]); 3] = [
+        ("unmarked", &unmarked),
+        ("code-page", &code_page.concat()),
+        ("cr", b"0\t:invoke\t:read\tnil\t\r0\t:ok\t:read\t7\r"),
+    ];
+    let place = folder("undecodable", &files);
+    expect(&place, "check unmarked", 3, "without a byte order mark; save the file as UTF-8");
+    expect(&place, "check code-page", 3, "code-page: line 5: this is not valid UTF-8; save");
+    expect(&place, "check cr", 3, "save the file with LF or CRLF line endings");
 }
 
 #[test]

@@ -26,7 +26,7 @@ pub use picture::{Columns, Look, Picture};
 pub use report::{
     Options, Report, Rules, check, check_files, check_files_with, check_with_example,
 };
-pub use text::{archive_kind, decode, one_line};
+pub use text::{decode, one_line};
 
 #[cfg(test)]
 mod drawn;

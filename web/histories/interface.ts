@@ -52,7 +52,7 @@ export interface CheckerClass {
 export interface CheckerModule {
   /** Returns and clears the message of the last panic. */
   take_panic_message(): string | undefined;
-  /** Decodes a UTF-8 or UTF-16 file. Throws `Unreadable`. */
+  /** Decodes a file in UTF-8, or in UTF-16 with a byte order mark. Throws `Unreadable`. */
   decode(bytes: Uint8Array): string;
   readonly Checker: CheckerClass;
   choices(): Choices;

@@ -53,7 +53,7 @@ pub fn run(arguments: &Arguments) -> Status {
         return Status::Unreadable;
     }
     let text = match markdown {
-        true => input::open(file, Limit::MARKDOWN).map(|file| file.text()),
+        true => input::open(file, Limit::MARKDOWN).map(|file| file.content),
         false => input::read_scenario(file),
     };
     let Some(text) = text else { return Status::Unreadable };
@@ -130,7 +130,7 @@ fn block_html(found: &Fenced, path: &Path, lab: &str) -> Result<(String, Status)
 fn in_file(path: &Path, found: &Fenced, text: &str) -> Option<(u32, Expanded)> {
     let is_file = !is_standard(path) && path.is_file();
     let file = is_file.then(|| TextFile::open(path, Limit::MARKDOWN))?.ok()?;
-    try_blocks(&file.text()).ok()?.into_iter().find_map(|block| {
+    try_blocks(&file.content).ok()?.into_iter().find_map(|block| {
         let scenario = expand(&block.content, path, block.first()).ok()?;
         let is_same = scenario.text.split_whitespace().eq(text.split_whitespace())
             && (&block.options, block.is_shown) == (&found.options, found.is_shown);

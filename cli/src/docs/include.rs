@@ -136,8 +136,7 @@ impl Expander {
         let file = TextFile::open(&path, Limit::SCENARIO).map_err(|why| error(why.to_string()))?;
         self.bytes += file.content.len();
         Limit::SCENARIO.check(self.bytes).map_err(|why| error(why.to_string()))?;
-        let text = file.text();
-        let lines = include.select(&text);
+        let lines = include.select(&file.content);
         let lines = lines.ok_or_else(|| error(format!("it has no part “{}”", include.part)))?;
         self.add(&lines, &path, Some(line), depth + 1)
     }

@@ -3,7 +3,6 @@
 //! is a comment in the scenario because some Markdown tools allow only one word after a fence. This
 //! module plays nothing.
 
-use crate::shared::file::lines;
 use happens_before::declare::Declaration;
 use happens_before::language::{Keyword, directives_in};
 use happens_before::world;
@@ -102,7 +101,7 @@ pub struct Renewal {
 impl Renewal {
     /// Whether the pin is on that line. In HTML, a scenario's lines may differ from the file's.
     pub fn is_in(&self, file: &str) -> bool {
-        lines(file).nth(self.line as usize - 1).is_some_and(|line| line.contains(&self.old))
+        file.lines().nth(self.line as usize - 1).is_some_and(|line| line.contains(&self.old))
     }
 }
 
@@ -112,7 +111,7 @@ pub fn renewed(file: &str, pins: &[Renewal]) -> String {
         Some(pin) => line.replacen(&pin.old, &pin.new, 1),
         None => line.to_string(),
     };
-    (1u32..).zip(lines(file)).map(renew).collect()
+    (1u32..).zip(file.split_inclusive('\n')).map(renew).collect()
 }
 
 #[cfg(test)]

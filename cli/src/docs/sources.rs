@@ -128,7 +128,7 @@ fn named(page: &Path, tag: &Tagged, address: &str) -> Option<Found> {
         return None;
     }
     let scenario = TextFile::open(&file, Limit::SCENARIO)
-        .map(|file| Expanded::plain(file.text(), 1))
+        .map(|file| Expanded::plain(file.content, 1))
         .map_err(|error| Unresolved { line: 1, why: error.to_string(), depends_on_site: false });
     Some(Found { file, first: 1, scenario, options: tag.options.clone(), is_named: true })
 }

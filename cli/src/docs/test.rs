@@ -119,7 +119,7 @@ pub fn run(arguments: &Arguments) -> Judged {
             status = Status::Unreadable;
             continue;
         };
-        let mut tested: Vec<Result> = match sources::scenarios(&file, &source.text()) {
+        let mut tested: Vec<Result> = match sources::scenarios(&file, &source.content) {
             Ok(found) => found.iter().map(|it| test(it, arguments.skip_programs)).collect(),
             Err(why) => {
                 eprintln!("error: {}:{why}", file.display());

@@ -32,11 +32,11 @@ pub fn run(arguments: &Arguments) -> Status {
 
 fn format(file: &Path, arguments: &Arguments) -> Status {
     let Some(source) = input::open(file, Limit::SCENARIO) else { return Status::Unreadable };
-    let text = source.text();
-    let canonical = match parse(&text, VOCABULARIES) {
+    let text = &source.content;
+    let canonical = match parse(text, VOCABULARIES) {
         Ok(scenario) => scenario.to_string(),
         Err(wrong) => {
-            errors::complain(&wrong, &text, &file.display().to_string());
+            errors::complain(&wrong, text, &file.display().to_string());
             return Status::Unreadable;
         }
     };

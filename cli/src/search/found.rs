@@ -112,9 +112,14 @@ impl Notes {
         let file = OpenOptions::new().read(true).append(true).create(true).open(path);
         let mut file = file.map_err(complain).ok()?;
         let bytes = Limit::RESUME.read(&file).map_err(complain).ok()?;
-        let text = String::from_utf8_lossy(&bytes);
-        // Lines are appended, which would damage any other kind of file.
-        let first = text.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or("");
+        // An interruption may have cut a character in half, so errors only cost their own line.
+        let (text, encoding, _) = encoding_rs::UTF_8.decode(&bytes);
+        // Lines are appended in UTF-8, which would damage any other kind of file.
+        if encoding != encoding_rs::UTF_8 {
+            complain(Error::other(format!("it is in {}; save it as UTF-8", encoding.name())));
+            return None;
+        }
+        let first = text.trim_start().lines().next().unwrap_or("");
         if !first.starts_with(LINE_START) && !LINE_START.starts_with(first) {
             complain(Error::other("it is not a sweep's resume file"));
             return None;

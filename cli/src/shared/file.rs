@@ -1,12 +1,10 @@
-//! Text files: reads UTF-8 and UTF-16 up to a size limit, and rewrites a file in the encoding that
-//! it had.
+//! Text files: reads them up to a size limit, and rewrites a file in the encoding that it had.
 
-use happens_before_histories::archive_kind;
+use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
+use happens_before_histories::decode;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
-
-const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// The largest file of one kind that is read. `docs/reference/limits.md` lists these.
 #[derive(Clone, Copy)]
@@ -43,20 +41,13 @@ impl Limit {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Encoding {
-    Utf8,
-    Utf16Le,
-    Utf16Be,
-}
-
 /// The decoded content of a file, and what is needed to write it back.
 pub struct TextFile {
     /// The content without a byte order mark, with its line endings as they are in the file.
     pub content: String,
     pub path: PathBuf,
-    encoding: Encoding,
-    has_mark: bool,
+    /// The encoding that the file's byte order mark names, if it has one.
+    mark: Option<&'static Encoding>,
 }
 
 /// Whether a path is `-`, which means standard input or output.
@@ -86,43 +77,15 @@ impl TextFile {
             limit.check(file.metadata()?.len().try_into().unwrap_or(usize::MAX))?;
             limit.read(file)?
         };
-        if let Some(archive) = archive_kind(&bytes) {
-            return Err(io::Error::other(format!("it is {archive}; unpack it first")));
-        }
-        // Without a byte order mark, UTF-16 shows in the zero bytes of its first characters.
-        let encoding = match bytes[..] {
-            [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => {
-                return Err(io::Error::other("it is UTF-32; save it as UTF-8 or UTF-16"));
-            }
-            [0xff, 0xfe, ..] | [1..=127, 0, 1..=127, 0, ..] => Encoding::Utf16Le,
-            [0xfe, 0xff, ..] | [0, 1..=127, 0, 1..=127, ..] => Encoding::Utf16Be,
-            _ => Encoding::Utf8,
-        };
-        let mut content = match encoding {
-            Encoding::Utf8 => from_utf8(bytes)?,
-            Encoding::Utf16Le => from_utf16(&bytes, u16::from_le_bytes)?,
-            Encoding::Utf16Be => from_utf16(&bytes, u16::from_be_bytes)?,
-        };
-        let has_mark = content.starts_with(BYTE_ORDER_MARK);
-        if has_mark {
-            content.remove(0);
-        }
-        Ok(TextFile { content, path: path.to_path_buf(), encoding, has_mark })
-    }
-
-    /// The content for a parser: a carriage return that ends a line by itself becomes a line feed.
-    pub fn text(&self) -> String {
-        let ended = |line: &str| match line.strip_suffix('\r') {
-            Some(rest) => format!("{rest}\n"),
-            None => line.to_string(),
-        };
-        lines(&self.content).map(ended).collect()
+        let mark = Encoding::for_bom(&bytes).map(|(encoding, _)| encoding);
+        let content = decode(bytes).map_err(|wrong| io::Error::other(wrong.to_string()))?;
+        Ok(TextFile { content, path: path.to_path_buf(), mark })
     }
 
     /// The ending of the first line.
     pub fn line_ending(&self) -> &'static str {
-        let first = lines(&self.content).next().unwrap_or_default();
-        ["\r\n", "\r"].into_iter().find(|ending| first.ends_with(ending)).unwrap_or("\n")
+        let first = self.content.split_inclusive('\n').next().unwrap_or_default();
+        if first.ends_with("\r\n") { "\r\n" } else { "\n" }
     }
 
     /// Replaces the file, keeping its encoding, its permissions and any symbolic link to it. The
@@ -134,12 +97,13 @@ impl TextFile {
         };
         // Renaming would replace even a read-only file, so ask for write access first.
         let permissions = OpenOptions::new().write(true).open(&path)?.metadata()?.permissions();
-        let mark = self.has_mark.then_some(BYTE_ORDER_MARK);
-        let text = String::from_iter(mark) + content;
-        let bytes = match self.encoding {
-            Encoding::Utf8 => text.into_bytes(),
-            Encoding::Utf16Le => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-            Encoding::Utf16Be => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        let text = String::from_iter(self.mark.map(|_| '\u{feff}')) + content;
+        // `encoding_rs` has no encoder for UTF-16.
+        let utf16 = |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();
+        let bytes = match self.mark {
+            Some(mark) if mark == UTF_16LE => utf16(u16::to_le_bytes),
+            Some(mark) if mark == UTF_16BE => utf16(u16::to_be_bytes),
+            _ => text.into_bytes(),
         };
         let mut new = tempfile::NamedTempFile::new_in(folder)?;
         new.write_all(&bytes)?;
@@ -148,20 +112,6 @@ impl TextFile {
         new.persist(&path)?;
         Ok(())
     }
-}
-
-/// The lines of a text, each with its ending: LF, CRLF or CR.
-pub fn lines(mut text: &str) -> impl Iterator<Item = &str> {
-    std::iter::from_fn(move || {
-        let end = match text.bytes().position(|byte| matches!(byte, b'\r' | b'\n')) {
-            Some(at) if text[at..].starts_with("\r\n") => at + 2,
-            Some(at) => at + 1,
-            None => text.len(),
-        };
-        let line;
-        (line, text) = text.split_at(end);
-        (end > 0).then_some(line)
-    })
 }
 
 /// Finds the line of a byte offset.
@@ -176,25 +126,4 @@ impl LineIndex {
     pub fn line(&self, offset: usize) -> u32 {
         self.0.partition_point(|&end| end < offset) as u32 + 1
     }
-}
-
-fn from_utf8(bytes: Vec<u8>) -> io::Result<String> {
-    String::from_utf8(bytes).map_err(|error| {
-        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        invalid(&String::from_utf8_lossy(valid), "UTF-8")
-    })
-}
-
-fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> io::Result<String> {
-    let (pairs, rest) = bytes.as_chunks();
-    let mut text = String::with_capacity(pairs.len());
-    for letter in char::decode_utf16(pairs.iter().copied().map(unit)) {
-        text.push(letter.map_err(|_| invalid(&text, "UTF-16"))?);
-    }
-    if rest.is_empty() { Ok(text) } else { Err(invalid(&text, "UTF-16")) }
-}
-
-fn invalid(before: &str, encoding: &str) -> io::Error {
-    let line = lines(before).filter(|line| line.ends_with(['\r', '\n'])).count() + 1;
-    io::Error::other(format!("line {line} is not valid {encoding}; save the file as UTF-8"))
 }

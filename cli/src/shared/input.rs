@@ -72,7 +72,7 @@ fn read_text(path: &Path, limit: Limit, is_welcome: fn(&str) -> bool) -> Option<
             return None;
         }
     }
-    let text = TextFile::open(path, limit).map(|file| file.text());
+    let text = TextFile::open(path, limit).map(|file| file.content);
     let kind = match &text {
         Ok(text) if is_welcome(text) => None,
         Ok(text) if Kind::named(path) != Some(Kind::Scenario) => Kind::of(path, text),

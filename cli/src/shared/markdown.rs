@@ -190,11 +190,6 @@ fn as_commonmark(text: &str) -> String {
     let mut page = String::with_capacity(text.len());
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     for (index, &line) in lines.iter().enumerate() {
-        let line = line.strip_prefix('\u{feff}').map_or(line, |rest| {
-            // Replace the byte order mark with three spaces, which keeps every offset.
-            page.push_str("   ");
-            rest
-        });
         let said = line.trim();
         if is_tag(said)
             && (leads_to_ours(said, &lines[index + 1..]) || has_markdown_attribute(said))
@@ -287,7 +282,6 @@ mod tests {
             (2, format!("a\n{BLOCK}b\n")),
             (1, BLOCK.replace("```", "~~~")),
             (1, BLOCK.replace('\n', "\r\n")),
-            (1, format!("\u{feff}{BLOCK}")),
             (1, within("- ", "  ")),
             (1, within("> 1. ", ">    ")),
             (2, format!("!!! note\n{}", within("    ", "    "))),

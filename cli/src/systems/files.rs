@@ -26,9 +26,10 @@ pub fn history(paths: &[PathBuf]) -> Option<Files> {
         && histories_in(path.parent().unwrap_or(path)).any(|history| history == *path)
         && let Some(log) =
             plain_or_packed(path.with_file_name("jepsen.log")).find(|it| it.is_file())
-        && let Ok(start) = File::open(log).and_then(|log| unpacked(log, TEST_LOG_BYTES))
+        && let Ok(start) = File::open(&log).and_then(|file| unpacked(&log, file, TEST_LOG_BYTES))
     {
-        files.set_test_log(String::from_utf8_lossy(&start).into_owned());
+        // Only the command line matters, and the cut may fall within a character.
+        files.set_test_log(encoding_rs::UTF_8.decode(&start).0.into_owned());
     }
     Some(files)
 }
@@ -148,25 +149,25 @@ fn bytes(path: &Path) -> Option<Vec<u8>> {
     let too_large =
         || std::io::Error::other(format!("it is larger than the limit of {} MiB", most >> 20));
     let bytes = match is_standard(path) {
-        true => unpacked(std::io::stdin().lock(), most + 1),
+        true => read_at_most(std::io::stdin().lock(), most + 1),
         false => File::open(path).and_then(|file| match file.metadata()?.len() > most {
             true => Err(too_large()),
-            false => unpacked(file, most + 1),
+            false => unpacked(path, file, most + 1),
         }),
     };
     let bytes = bytes.and_then(|it| if it.len() as u64 > most { Err(too_large()) } else { Ok(it) });
     bytes.map_err(|error| complain_of(path, &error.to_string())).ok()
 }
 
-/// The first bytes of a stream, or of its content if it is compressed with gzip.
-fn unpacked(mut source: impl Read, most: u64) -> std::io::Result<Vec<u8>> {
-    let start = read_at_most(&mut source, 2)?;
-    let whole = start.as_slice().chain(source);
-    if start != [0x1f, 0x8b] {
-        return read_at_most(whole, most);
+/// The first bytes of a file, or of its content if it is named `*.gz`.
+fn unpacked(path: &Path, file: File, most: u64) -> std::io::Result<Vec<u8>> {
+    if !path.extension().is_some_and(|it| it.eq_ignore_ascii_case("gz")) {
+        return read_at_most(file, most);
     }
-    read_at_most(MultiGzDecoder::new(whole), most)
-        .map_err(|error| std::io::Error::other(format!("its compressed data is damaged: {error}")))
+    read_at_most(MultiGzDecoder::new(file), most).map_err(|error| {
+        let cure = "copy it again, or remove .gz from its name if it is not compressed";
+        std::io::Error::other(format!("it is not valid gzip ({error}); {cure}"))
+    })
 }
 
 fn read_at_most(source: impl Read, most: u64) -> std::io::Result<Vec<u8>> {

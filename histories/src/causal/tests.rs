@@ -158,7 +158,9 @@ fn govector_writes_each_clock_before_its_event() {
     let stamped =
         log.replace("a {", "1700000000000000000 a {").replace("b {", "1700000000000000001 b {");
     let appended = format!(" \n=== Execution #Mon Feb  3 10:20:30 UTC 2031  ===\n{log}");
-    for text in [log, &stamped, &appended, &log.replace('\n', "\r")] {
+    for text in
+        [log, &stamped, &appended, &log.replace('\n', "\r\n"), &log.replace("\nb", "\n\u{feff}b")]
+    {
         let report = report_of(text, &asking("a#1", "b#1"));
         assert_eq!((report.events, report.edges, report.warnings_total), (2, 1, 0), "{text}");
         assert_eq!(report.relation.unwrap().b.text, "hears");

@@ -70,7 +70,7 @@ impl Format {
     /// Guesses the format of a text from its first lines. An empty text counts as an empty log, and
     /// anything unrecognised as EDN.
     pub fn guess(text: &str) -> Format {
-        let text = text.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
+        let text = text.trim_start();
         let start = plain(&text[..text.floor_char_boundary(GUESSED_BYTES)]);
         let lines = || start.lines().map(str::trim);
         let Some(first) = lines().find(|it| !it.is_empty() && !it.starts_with(';')) else {
@@ -120,18 +120,6 @@ impl Format {
             Format::Maelstrom => node_log::read(text, &mut reading),
         }?;
         Ok(reading)
-    }
-}
-
-/// Whether a text looks like one that Jepsen wrote: a log, a `history.txt` or a `history.edn`.
-pub fn is_from_jepsen(text: &str) -> bool {
-    let start = &text[..text.floor_char_boundary(GUESSED_BYTES)];
-    match Format::guess(start) {
-        Format::Etcd | Format::HistoryTxt => true,
-        Format::Edn | Format::PorcupineKv => {
-            start.lines().any(|line| edn::looks_so(line.trim()) && line.contains(":type"))
-        }
-        Format::Json | Format::Maelstrom => false,
     }
 }
 

@@ -63,7 +63,7 @@ fn history_txt_has_columns() {
 
 #[test]
 fn edn_of_every_kind() {
-    let text = "\u{feff}#jepsen.history.Op{:index 7, :time 120, :type :invoke, :process 0, :f :write, :value #{3 1 2}}\r\n\
+    let text = "#jepsen.history.Op{:index 7, :time 120, :type :invoke, :process 0, :f :write, :value #{3 1 2}}\r\n\
         #_ #_ {:a 1} {:b \\newline}\r\n\
         {:index 90 :process :nemesis :type :info :f :kill :value nil :time 500}\n\
         {:process 0 :type :ok :f :write :value #{1 2 3} :error nil :node \"n1\"}\n\
@@ -221,7 +221,7 @@ fn formats_are_told_apart() {
     assert_eq!(guess(":nemesis :info :start"), Format::HistoryTxt);
     assert_eq!(guess("{:process 0, :type :ok, :f :get, :key \"a\"}"), Format::PorcupineKv);
     assert_eq!(guess("; {\"a\": 1}\n{:process 0}"), Format::Edn);
-    assert_eq!(guess("\u{feff}[\r\n {\r\n \"process\" : 1"), Format::Json);
+    assert_eq!(guess("[\r\n {\r\n \"process\" : 1"), Format::Json);
     assert_eq!(guess("[{\"dest\":1,\"src\":2,\"body\":3}]"), Format::Maelstrom);
     let value = Value::List(vec![Value::Int(1)]);
     let read = Format::Edn.read("{:process 1 :type :ok :f :read :value (1)}").unwrap();

@@ -16,8 +16,8 @@ const STALE: [&str; 4] = [
 ];
 
 #[test]
-fn any_line_ending_will_do() {
-    for ending in ["\n", "\r\n", "\r"] {
+fn lines_may_end_in_lf_or_crlf() {
+    for ending in ["\n", "\r\n"] {
         let report = judged(&log(&STALE).replace('\n', ending)).unwrap();
         assert_eq!(report.first_unexplained, Some(4), "{ending:?}");
     }
@@ -92,20 +92,10 @@ fn what_a_client_printed_is_skipped() {
 }
 
 #[test]
-fn values_in_a_code_page_of_windows_stay_different() {
-    let judge = |template: &str, found: &[u8]| {
-        let parts: Vec<&[u8]> = template.as_bytes().split(|it| *it == b'@').collect();
-        let written = b"\xc4\xe3";
-        let bytes = [parts[0], written, parts[1], written, parts[2], found, parts[3]].concat();
-        verdict(&crate::decode(bytes).unwrap())
-    };
-    let console = log(&STALE).replace("\t1\n", "\t\"@\"\r\n").replace("\t7", "\t\"@\"");
-    let edn = super::edn(&[(0, "write", "\"@\"", "\"@\""), (1, "read", "nil", "\"@\"")]);
-    for template in [console, edn] {
-        assert_eq!(judge(&template, b"\xc4\xe3"), "ok");
-        assert_eq!(judge(&template, b"\xba\xe3"), "violated");
-    }
-    assert!(crate::decode(b"{\"type\":\"\xc4\xe3\"}".to_vec()).is_err());
+fn a_progress_bar_hides_no_operation() {
+    let text = log(&STALE[..3]) + "Reading 5%\rReading 100%\r" + &log(&STALE[3..]);
+    let report = judged(&crate::decode(text.into_bytes()).unwrap()).unwrap();
+    assert_eq!(report.first_unexplained, Some(4));
 }
 
 #[test]

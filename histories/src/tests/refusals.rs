@@ -133,7 +133,7 @@ fn input_beyond_a_limit_is_refused() {
 
 #[test]
 fn a_quorum_case_without_its_output_does_not_swallow_the_next() {
-    let case = "vote cfg=(1) votes=(y)\r";
-    assert_eq!(quorum::table(&format!("{case}----\rVoteWon\r")).unwrap().cases, 1);
-    assert_eq!(quorum::table(&format!("{case}\r{case}----\rVoteWon\r")).unwrap_err().line, 3);
+    let case = "vote cfg=(1) votes=(y)\r\n";
+    assert_eq!(quorum::table(&format!("{case}----\r\nVoteWon\r\n")).unwrap().cases, 1);
+    assert_eq!(quorum::table(&format!("{case}\r\n{case}----\r\nVoteWon\r\n")).unwrap_err().line, 3);
 }

@@ -124,17 +124,30 @@ fn clojure_objects_in_other_fields_are_accepted() {
 }
 
 #[test]
-fn files_are_decoded() {
-    let text = "{:a \"é😀\"}\r\n";
-    for mark in ["", "\u{feff}"] {
-        let marked = format!("{mark}{text}");
-        let utf16 = |bytes: fn(u16) -> [u8; 2]| marked.encode_utf16().flat_map(bytes).collect();
-        for bytes in [marked.clone().into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)]
-        {
-            assert_eq!(decode(bytes).unwrap(), text);
-        }
+fn a_byte_order_mark_chooses_the_encoding() {
+    let text = "{:a \"é😀\u{fffd}\"}\r\n";
+    let marked = format!("\u{feff}{text}");
+    let utf16 = |bytes: fn(u16) -> [u8; 2]| marked.encode_utf16().flat_map(bytes).collect();
+    let (little, big) = (utf16(u16::to_le_bytes), utf16(u16::to_be_bytes));
+    for bytes in [text.into(), marked.into_bytes(), little, big] {
+        assert_eq!(decode(bytes).unwrap(), text);
     }
-    assert_eq!(decode(b"a\rb\r\nc\xe9".to_vec()).unwrap_err().line, 3);
-    assert!(decode(b"\xff\xfea\0b".to_vec()).unwrap_err().reason.contains("cut off"));
-    assert!(decode(b"\x1f\x8b\x08".to_vec()).unwrap_err().reason.contains("compressed"));
+}
+
+#[test]
+fn other_bytes_are_refused_with_the_line_the_cause_and_the_cure() {
+    for (bytes, line, cause, cure) in [
+        (&b"a\nb\r\n\"\xc4\xe3\""[..], 3, "not valid UTF-8", "save the file as UTF-8"),
+        (b"\xff\xfea\0\n\0b", 2, "not valid UTF-16", "save the file as UTF-8"),
+        (b"a\0\n\0", 1, "UTF-16 without a byte order mark", "save the file as UTF-8"),
+        (b"\0a\0\n", 1, "UTF-16 without a byte order mark", "save the file as UTF-8"),
+        (b"a\nb\0\n\0", 2, "NUL characters", "save the file as UTF-8"),
+        (b"\xff\xfe\0\0a\0\0\0", 1, "NUL characters", "save the file as UTF-8"),
+        (b"\x1f\x8b\x08", 1, "not valid UTF-8", "unpack it if it is compressed"),
+        (b"a\rb\r\n", 1, "carriage return without a line feed", "LF or CRLF"),
+    ] {
+        let wrong = decode(bytes.to_vec()).unwrap_err();
+        assert_eq!(wrong.line, line, "{bytes:?}");
+        assert!(wrong.reason.contains(cause) && wrong.reason.contains(cure), "{wrong}");
+    }
 }

@@ -103,15 +103,16 @@ pub fn run(arguments: &Arguments) -> Status {
 /// Updates the language tables in a file. With `check`, only reports whether they are out of date.
 fn update(file: &Path, check: bool) -> Status {
     let Some(source) = input::open(file, Limit::MARKDOWN) else { return Status::Unreadable };
-    let text = source.text();
-    let fresh = match table::replaced(&text, language::named) {
+    let text = &source.content;
+    let named = |name: &str| Some(language::named(name)?.replace('\n', source.line_ending()));
+    let fresh = match table::replaced(text, named) {
         Ok(fresh) => fresh,
         Err(why) => {
             eprintln!("error: {}:{why}", file.display());
             return Status::Unreadable;
         }
     };
-    if fresh == text {
+    if fresh == *text {
         return Status::Done;
     }
     if check {

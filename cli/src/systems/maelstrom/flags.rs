@@ -280,7 +280,7 @@ impl Test {
         if let Some(path) = &self.nodes_file {
             let wrong = |why: String| format!("cannot use {}: {why}", path.display());
             let file = TextFile::open(path, Limit::SCENARIO).map_err(|it| wrong(it.to_string()))?;
-            for line in file.text().lines().filter(|line| !line.trim().is_empty()) {
+            for line in file.content.lines().filter(|line| !line.trim().is_empty()) {
                 names.push(values::node_name(line).map_err(wrong)?);
             }
             if names.is_empty() {

@@ -235,9 +235,9 @@ fn script(path: &Path) -> Result<Option<String>, String> {
     }
     let wrong = |why: String| format!("cannot run {}: {why}.", path.display());
     let file = TextFile::open(path, Limit::SCENARIO).map_err(|why| wrong(why.to_string()))?;
-    match file.text() {
+    match file.content {
         source if source.trim().is_empty() => Err(wrong("it is empty".to_string())),
-        source => Ok(Some(source.to_string())),
+        source => Ok(Some(source)),
     }
 }
 
