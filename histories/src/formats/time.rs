@@ -1,6 +1,7 @@
 //! Timestamps, and whether they agree with the order of a file.
 
 use super::{Kind, Reading, Unreadable};
+use jiff::civil::{Date, date};
 
 pub const SECOND: i64 = 1_000_000_000;
 
@@ -79,11 +80,9 @@ pub fn date_and_time(text: &str) -> Option<i64> {
         return None;
     }
     let (year, month, day) = (digits(text, 0, 4)?, digits(text, 5, 2)?, digits(text, 8, 2)?);
-    // Years begin in March here, so that a leap day is the last day of its year.
-    let (year, month) = if month < 3 { (year - 1, month + 9) } else { (year, month - 3) };
-    let days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day;
-    let days_to_1970 = 719_469;
-    (days - days_to_1970).checked_mul(86_400 * SECOND)?.checked_add(time_of_day(&text[11..])?)
+    let since_1970 =
+        Date::new(year as i16, month as i8, day as i8).ok()?.duration_since(date(1970, 1, 1));
+    since_1970.as_secs().checked_mul(SECOND)?.checked_add(time_of_day(&text[11..])?)
 }
 
 /// Parses a leading time such as `09:00:00.007` into nanoseconds, applying any time zone offset.
@@ -103,4 +102,18 @@ pub fn time_of_day(text: &str) -> Option<i64> {
 
 fn digits(text: &str, at: usize, count: usize) -> Option<i64> {
     text.get(at..at + count).filter(|it| it.bytes().all(|it| it.is_ascii_digit()))?.parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_date_must_be_in_the_calendar() {
+        assert_eq!(date_and_time("1970-01-01 00:00:01,5"), Some(1_500_000_000));
+        assert_eq!(date_and_time("2024/02/29T01:00:00+01:00"), Some(1_709_164_800 * SECOND));
+        for impossible in ["2023-02-29 00:00:00", "2024-13-01 00:00:00", "2024-01-00 00:00:00"] {
+            assert_eq!(date_and_time(impossible), None, "{impossible}");
+        }
+    }
 }
