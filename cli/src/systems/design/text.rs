@@ -4,6 +4,8 @@ use crate::shared::output::{counted, plain};
 use happens_before::design::DataError;
 use happens_before::design::answers::{Remedy, Report};
 use happens_before::run::seconds;
+use std::io::Write;
+use tabwriter::TabWriter;
 
 pub fn report(report: &Report, shows_all: bool) -> String {
     let mut out = String::new();
@@ -78,13 +80,23 @@ fn remedy(remedy: &Remedy) -> String {
 
 /// Indented lines in which each column is as wide as its widest cell.
 pub fn aligned(rows: &[Vec<String>]) -> String {
-    let mut lines = vec![String::new(); rows.len()];
-    for column in 0..rows.first().map_or(0, Vec::len) {
-        let cells: Vec<String> = rows.iter().map(|row| plain(&row[column])).collect();
-        let width = cells.iter().map(|cell| cell.chars().count()).max().unwrap_or(0);
-        for (line, cell) in lines.iter_mut().zip(cells) {
-            *line += &format!("  {cell:<width$}");
-        }
+    let mut table = TabWriter::new(Vec::new()).minwidth(0);
+    for row in rows {
+        let cells = Vec::from_iter(row.iter().map(|cell| plain(cell).replace('\t', " ")));
+        writeln!(table, "  {}", cells.join("\t")).expect("memory can be written");
     }
-    lines.iter().map(|line| format!("{}\n", line.trim_end())).collect()
+    let table = table.into_inner().expect("memory can be written");
+    String::from_utf8_lossy(&table).lines().map(|line| format!("{}\n", line.trim_end())).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn columns_line_up_on_a_terminal() {
+        let rows = [["東京", "a\tb", "1"], ["Oslo-2", "", "22"], ["x", "c", ""]];
+        let lines = aligned(&rows.map(|row| row.map(String::from).to_vec()));
+        assert_eq!(lines, "  東京    a b  1\n  Oslo-2       22\n  x       c\n");
+    }
 }
