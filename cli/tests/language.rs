@@ -30,7 +30,8 @@ fn every_protocol_runs_with_its_name_alone() {
 fn every_alias_gives_the_same_run() {
     for declaration in DECLARATIONS {
         for name in declaration.names.all() {
-            let mode = declaration.names.mode(name).map(|it| format!("set {} {}", it.parameter, it.value));
+            let mode =
+                declaration.names.mode(name).map(|it| format!("set {} {}", it.parameter, it.value));
             let own = format!("protocol {}\n{}", declaration.name, mode.unwrap_or_default());
             assert_eq!(digest(&format!("protocol {name}")), digest(&own), "{name}");
             assert!(DECLARATIONS.iter().all(|other| other.name != name), "{name}");

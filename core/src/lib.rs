@@ -90,6 +90,7 @@ pub mod design;
 #[doc(hidden)]
 pub mod explore;
 pub mod export;
+pub mod kit;
 #[cfg(test)]
 #[path = "../../tests/rust/play.rs"]
 mod play;
@@ -103,8 +104,6 @@ mod test_seeds;
 
 #[doc(inline)]
 pub use happens_before_primitives::{clocks, crdt, detect, fencing, machine, merkle, quorum};
-#[doc(inline)]
-pub use happens_before_protocols::kit;
 #[doc(inline)]
 pub use happens_before_sim::host;
 #[doc(no_inline)]

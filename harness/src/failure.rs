@@ -5,8 +5,8 @@ use crate::play::Detector;
 use crate::run_name::RunName;
 use crate::seeds;
 use crate::shrink::Failing;
-use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use happens_before::draw::StableHasher;
+use happens_before::export::share_fragment;
 use happens_before::run::seconds;
 use std::fmt::{self, Display};
 use std::hash::{Hash, Hasher};
@@ -25,6 +25,7 @@ const LOG_LINES_REPLAYED: usize = 500;
 /// A failed test: what went wrong with which seed, and how to see it again. Its `Display` is the
 /// report that [`Harness::run`](crate::Harness::run) prints.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Failure {
     /// The test's name.
     pub name: String,
@@ -55,6 +56,10 @@ pub struct Failure {
     pub trace: Result<PathBuf, String>,
     /// The shell command that repeats this run.
     pub replay: String,
+    /// The steps that led to the failure in the shrunk run, one line each.
+    pub steps: Vec<String>,
+    /// What the nodes logged in the shrunk run, one line each.
+    pub log: Vec<String>,
 }
 
 impl Failure {
@@ -75,6 +80,8 @@ impl Failure {
             link: None,
             trace: Err("nothing was recorded".to_string()),
             replay: replay(run),
+            steps: Vec::new(),
+            log: Vec::new(),
         }
     }
 
@@ -92,15 +99,12 @@ impl Failure {
         )
     }
 
-    /// The steps are in a file beside the recording, because this released type can gain no field.
     fn write_steps(&self, f: &mut fmt::Formatter<'_>, is_shrunk: bool) -> fmt::Result {
-        let read = |trace: &PathBuf| std::fs::read_to_string(steps_path(trace)).ok();
-        let steps = self.trace.as_ref().ok().and_then(read).unwrap_or_default();
-        if !steps.is_empty() {
+        if !self.steps.is_empty() {
             let place = if is_shrunk { ", in the smallest scenario found" } else { "" };
             writeln!(f, "How it happened{place}:\n")?;
-            steps
-                .lines()
+            self.steps
+                .iter()
                 .try_for_each(|line| writeln!(f, "{}", format!("    {line}").trim_end()))?;
             writeln!(f)?;
         }
@@ -110,17 +114,19 @@ impl Failure {
         Ok(())
     }
 
-    /// So is the nodes' log, if they have logged anything.
     fn write_log(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Ok(path) = self.trace.as_deref().map(log_path) else { return Ok(()) };
-        let Ok(log) = std::fs::read_to_string(&path) else { return Ok(()) };
+        if self.log.is_empty() {
+            return Ok(());
+        }
         let most = if seeds::is_replay() { LOG_LINES_REPLAYED } else { LOG_LINES_SHOWN };
-        let earlier = log.lines().count().saturating_sub(most);
+        let earlier = self.log.len().saturating_sub(most);
         writeln!(f, "What the nodes logged in that run:\n")?;
-        if earlier > 0 {
+        if earlier > 0
+            && let Ok(path) = self.trace.as_deref().map(log_path)
+        {
             writeln!(f, "    … the whole log is in {}", quoted(&path))?;
         }
-        log.lines().skip(earlier).try_for_each(|line| writeln!(f, "    {line}"))?;
+        self.log[earlier..].iter().try_for_each(|line| writeln!(f, "    {line}"))?;
         writeln!(f)
     }
 }
@@ -171,7 +177,7 @@ impl Display for Failure {
 
 /// The command that repeats one run of the running test.
 fn replay(run: RunName) -> String {
-    let package = std::env::var("CARGO_PKG_NAME").map_or(String::new(), |p| format!(" -p {p}"));
+    let package = std::env::var("CARGO_PKG_NAME").map_or_default(|p| format!(" -p {p}"));
     let thread = std::thread::current();
     let test = match thread.name() {
         Some(name) if name != "main" => format!(" {name} -- --exact --include-ignored"),
@@ -180,15 +186,16 @@ fn replay(run: RunName) -> String {
     format!("HAPPENS_BEFORE_SEED={run} cargo test{package}{test}")
 }
 
-/// A path as one word for a shell.
-fn quoted(path: &Path) -> String {
-    let path = path.display().to_string();
-    let is_plain = |c: char| c.is_alphanumeric() || "/._-".contains(c);
-    match path.chars().all(is_plain) {
-        true => path,
-        false if cfg!(windows) => format!("\"{path}\""),
-        false => format!("'{}'", path.replace('\'', r"'\''")),
+/// A text as one word for a shell.
+pub fn shell_word(text: &str) -> String {
+    match shlex::try_quote(text) {
+        Ok(word) if !cfg!(windows) || word == text => word.into_owned(),
+        _ => format!("\"{text}\""),
     }
+}
+
+fn quoted(path: &Path) -> String {
+    shell_word(&path.display().to_string())
 }
 
 /// The playground's address from `HAPPENS_BEFORE_PAGE`, or else the crate's `homepage`.
@@ -209,9 +216,7 @@ pub fn link_note() -> Option<&'static str> {
 
 /// A link that opens this scenario in the playground, at the virtual time `time_us`.
 pub fn link(text: &str, time_us: u64) -> String {
-    let packed =
-        BASE64_URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9));
-    format!("{}#1={packed}&t={time_us}", page())
+    format!("{}#{}", page(), share_fragment(text, time_us))
 }
 
 /// The path of a failing seed's recording, inside Cargo's target folder. One seed can fail in several
@@ -224,11 +229,6 @@ pub fn trace_path(name: &str, seed: u64, content: &str) -> PathBuf {
 /// The path of a scenario that is too long for its report.
 pub fn scenario_path(name: &str, seed: u64, text: &str) -> PathBuf {
     trace_path(name, seed, text).with_extension("hb")
-}
-
-/// The path of the steps that led to the failure in a recording.
-pub fn steps_path(trace: &Path) -> PathBuf {
-    trace.with_extension("txt")
 }
 
 /// The path of what the nodes logged in a recording's run.
@@ -278,7 +278,9 @@ mod tests {
     #[cfg(unix)]
     fn a_path_is_one_word_for_the_shell() {
         assert_eq!(quoted(Path::new("target/a-1.jsonl")), "target/a-1.jsonl");
-        assert_eq!(quoted(Path::new("Ann's work/a")), r"'Ann'\''s work/a'");
+        assert_eq!(quoted(Path::new("Ann's work/a")), r#""Ann's work/a""#);
+        assert_eq!(shell_word("it's $5"), r#""it's "'$5'"#);
+        assert_eq!(shell_word(""), "''");
     }
 
     /// Cargo runs a test in its package's folder, which in a workspace has no target folder.

@@ -2,9 +2,7 @@
 
 use crate::clients::is_store;
 use crate::determinism::REPEATABLE;
-use crate::failure::{
-    Failure, LINES_SHOWN_MAX, link, log_path, scenario_path, steps_path, trace_path,
-};
+use crate::failure::{Failure, LINES_SHOWN_MAX, link, log_path, scenario_path, trace_path};
 use crate::guard::{self, caught};
 use crate::library::{decoded, log_of, with_settings};
 use crate::play::{self, Detector, Finding};
@@ -41,7 +39,7 @@ impl<P: Protocol> Harness<P> {
         notify(&format!("\n{}\nReplay:    {}", failure.headline(), failure.replay));
         let mut shrunk = self.shrink(name, failing, notify);
         self.add_lateness(&mut shrunk);
-        let (recorded, settings) = with_settings(|| caught(|| self.record(&shrunk, seed)));
+        let (recorded, settings) = with_settings(|| caught(|| self.record(&shrunk, &mut failure)));
         failure.trace = recorded.unwrap_or_else(|message| match guard::is_our_panic(&message) {
             true => Err(guard::our_fault(&message)),
             false => Err(format!("the run was played again to record it, and {message}")),
@@ -67,8 +65,9 @@ impl<P: Protocol> Harness<P> {
         Box::new(failure)
     }
 
-    /// Records the shrunk run up to its failure, saves its steps and its log, and returns the recording's path.
-    fn record(&self, failing: &Failing, seed: u64) -> Result<PathBuf, String> {
+    /// Records the shrunk run up to its failure, gives `failure` its steps and its log, and returns the
+    /// recording's path.
+    fn record(&self, failing: &Failing, failure: &mut Failure) -> Result<PathBuf, String> {
         let Finding { check, statement, time_us, detector, since_us, .. } = failing.found.clone();
         if check == play::ENDS {
             return Err("the run reached a limit".to_string());
@@ -112,16 +111,19 @@ impl<P: Protocol> Harness<P> {
             Ok(line) => file += &(line + "\n"),
             Err(error) => json_error = Some(error.to_string()),
         });
-        let path = trace_path(&self.name, seed, &file);
+        let lines = |items: Vec<String>| {
+            items.iter().flat_map(|it| it.split('\n')).map(String::from).collect()
+        };
+        failure.steps = lines(run.transcript().steps());
+        failure.log = lines(log_of(|| Run::among(&failing.text, Self::KNOWN).ok(), until_us));
+        let path = trace_path(&self.name, failure.seed, &file);
         json_error.map_or_else(|| save(&path, &file), Err)?;
-        let log = log_of(|| Run::among(&failing.text, Self::KNOWN).ok(), until_us);
-        match log.is_empty() {
+        match failure.log.is_empty() {
             // An earlier version of the program may have left one.
             true => _ = std::fs::remove_file(log_path(&path)),
-            false => save(&log_path(&path), &(log.join("\n") + "\n"))?,
+            false => save(&log_path(&path), &(failure.log.join("\n") + "\n"))?,
         }
-        let steps: String = run.transcript().steps().iter().map(|it| format!("{it}\n")).collect();
-        save(&steps_path(&path), &steps).map(|()| path)
+        Ok(path)
     }
 }
 

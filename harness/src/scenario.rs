@@ -33,8 +33,8 @@ impl<P: Protocol> Harness<P> {
     pub(crate) fn check_operations(&self) -> Result<(), String> {
         let every_us = self.operations_every_us.filter(|_| self.scenario.is_none());
         let loaded_us = self.settling_us().filter(|_| self.liveness.under_load).unwrap_or(0);
-        let count =
-            every_us.map_or_default(|every_us| (crate::micros(self.lasting) + loaded_us) / every_us);
+        let count = every_us
+            .map_or_default(|every_us| (crate::micros(self.lasting) + loaded_us) / every_us);
         if count <= OPERATIONS_MAX {
             return Ok(());
         }

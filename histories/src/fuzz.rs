@@ -253,7 +253,7 @@ fn broken(draws: &mut Draws) -> String {
         mutate(&mut text, draws);
         text.truncate(100_000);
     }
-    String::from_utf8_lossy(&text).into_owned()
+    String::from_utf8_lossy_owned(text)
 }
 
 /// Counts the accepted and rejected inputs.

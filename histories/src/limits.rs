@@ -72,7 +72,7 @@ impl Meter {
         for value in values.into_iter().filter(|it| !matches!(it, Value::Nil | Value::Int(_))) {
             value.any(&mut |it| {
                 let text = if let Value::Number(text) = it { Some(&**text) } else { it.word() };
-                bytes += VALUE_BYTES + TEXT_COPIES * text.map_or(0, str::len);
+                bytes += VALUE_BYTES + TEXT_COPIES * text.map_or_default(str::len);
                 false
             });
         }

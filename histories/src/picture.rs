@@ -280,7 +280,7 @@ impl Inquiry {
             let first = operations.first().map(|&it| &self.opened.calls[self.opened.judged[it]]);
             let key = first.and_then(|call| call.event.key.as_ref());
             Key {
-                name: key.map_or_else(String::new, Value::name),
+                name: key.map_or_default(Value::name),
                 verdict: match case.part(part) {
                     Decided::Explained => "holds",
                     Decided::Refuted => "violated",
@@ -358,7 +358,7 @@ fn label((asked, answered): (String, Option<String>)) -> String {
         None | Some("succeeded") => asked,
         Some("was refused") => format!("{asked} refused"),
         Some(answered) => {
-            let value = answered.strip_prefix("returned ").unwrap_or(answered);
+            let value = answered.trim_prefix("returned ");
             format!("{asked} → {value}")
         }
     }

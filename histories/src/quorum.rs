@@ -64,7 +64,7 @@ pub fn table(text: &str) -> Result<Report, Unreadable> {
             if table.is_none() && computed.is_none() {
                 break;
             }
-            let text = table.map_or("", |(_, text)| text.trim_end());
+            let text = table.map_or_default(|(_, text)| text.trim_end());
             if without_bar(text) != without_bar(computed.unwrap_or_default()) {
                 let last = case.output.last().map_or(case.line, |(line, _)| *line);
                 report.mismatches.push(Mismatch {

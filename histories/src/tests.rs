@@ -13,6 +13,7 @@ mod values;
 
 use crate::models::Model;
 use crate::{Consistency, Format, Inquiry, Options, Report, Unreadable, check};
+use std::assert_matches;
 
 fn judged(text: &str) -> Result<Report, Unreadable> {
     check(text, &Options::default())
@@ -505,7 +506,7 @@ fn a_possible_initial_value_is_suggested() {
     let aborted = edn(&[(0, "write", "0", "fail")]) + &text;
     let Report { reason, explanation, .. } = found(&aborted, Format::Edn);
     assert!(reason.contains("is recorded as failed (line 2)"), "{reason}");
-    assert!(matches!(&explanation[..], [only] if only.contains(":info")), "{explanation:?}");
+    assert_matches!(&explanation[..], [only] if only.contains(":info"), "{explanation:?}");
     let late = edn(&[(0, "write", "1", "1"), (0, "read", "nil", "0")]);
     assert_eq!(found(&late, Format::Edn).explanation, [""; 0]);
 }

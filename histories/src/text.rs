@@ -36,14 +36,14 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, Unreadable> {
     Ok(text.into_owned())
 }
 
-/// Turns CRLF into LF, and removes the byte order marks that are left where files were
-/// concatenated.
+/// Makes every line end in LF, and removes the byte order marks that are left where files were
+/// concatenated. A record may follow a carriage return, as after a progress bar.
 pub fn plain(text: &str) -> Cow<'_, str> {
     if !text.contains('\r') && !text.contains('\u{feff}') {
         return Cow::Borrowed(text);
     }
-    let lines = text.split('\n').map(|it| it.trim_start_matches('\u{feff}').trim_end_matches('\r'));
-    Cow::Owned(lines.flat_map(|line| ["\n", line]).skip(1).collect())
+    let text = text.replace("\r\n", "\n").replace('\r', "\n").replace("\n\u{feff}", "\n");
+    Cow::Owned(text.trim_prefix('\u{feff}').into())
 }
 
 /// The text as one line that is safe to print: control characters are escaped, and the middle of
@@ -71,7 +71,7 @@ pub fn without_colours(line: &str) -> Cow<'_, str> {
     let Some((start, rest)) = line.split_once("\x1b[") else { return Cow::Borrowed(line) };
     let texts = rest.split("\x1b[").map(|piece| {
         let text = piece.trim_start_matches(|it: char| it.is_ascii_digit() || it == ';');
-        text.strip_prefix(['m', 'K']).unwrap_or(text)
+        text.trim_prefix(['m', 'K'])
     });
     Cow::Owned([start].into_iter().chain(texts).collect())
 }

@@ -5,8 +5,8 @@ use crate::challenges::{self, Challenge};
 use crate::live::Transcript;
 use crate::tape::Tape;
 use happens_before::declare::{
-    Argument, CheckInfo, Declaration, Family, FaultModel, Field, NodeKind, Operation,
-    Parameter, StateKind, Symbol, Unit, choice, event, message, parameter,
+    Argument, CheckInfo, Declaration, Family, FaultModel, Field, NodeKind, Operation, Parameter,
+    StateKind, Symbol, Unit, choice, event, message, parameter,
 };
 use happens_before::process::NodeId;
 use happens_before::world::Setup;

@@ -84,5 +84,6 @@ pub fn tape(kind: ProgramKind, source: String, seed: u64) -> Result<Rc<Tape>, &'
 
 /// The most work that one step has taken on this thread's latest tape.
 pub fn costliest_step() -> u64 {
-    REGISTRY.with_borrow(|registry| registry.latest.as_ref().map_or_default(|it| it.costliest_step()))
+    REGISTRY
+        .with_borrow(|registry| registry.latest.as_ref().map_or_default(|it| it.costliest_step()))
 }

@@ -1,7 +1,6 @@
 //! Compares timestamps and causal relations, on random runs of every protocol, with the definition
 //! of happened-before as the transitive closure of program order and messages.
 
-use std::assert_matches;
 use crate::test_seeds::random_seeds;
 use happens_before::catalogue::CATALOGUE;
 use happens_before::draw::{Purpose, below, draw};
@@ -10,6 +9,7 @@ use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::stamps::{Hop, Relation, StampKind, Stamps, VECTOR_NODES_MAX};
 use happens_before::world::{NONE, TraceEvent, TraceEventKind};
+use std::assert_matches;
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 

@@ -157,7 +157,11 @@ fn any_parameter_may_differ_on_one_node() {
             };
             for (value, node) in values.into_iter().zip(["n1", "n2"].iter().cycle()) {
                 let node = if scenario.nodes() > 1 { node } else { "n1" };
-                let kind = Kind::Set { node: happens_before::language::name(node), name: parameter.name.into(), value };
+                let kind = Kind::Set {
+                    node: happens_before::language::name(node),
+                    name: parameter.name.into(),
+                    value,
+                };
                 let line = Statement::new(kind);
                 println!("{}, seed {seed}: {line}", declaration.name);
                 let mut run = Run::new(&format!("{scenario}{line}")).expect("parses");

@@ -34,10 +34,7 @@ const none = () =>
   inCrate(
     "none",
     "test",
-    [
-      `happens-before = { ${path("core")} }`,
-      `happens-before-test = { ${path("harness")} }`,
-    ],
+    [`happens-before = { ${path("core")} }`, `happens-before-test = { ${path("harness")} }`],
     `extern crate alloc;
     use happens_before::kit;
     pub mod ids;
@@ -56,9 +53,7 @@ const some = () =>
   inCrate(
     "some",
     "check",
-    [
-      `happens-before = { ${path("core")}, features = ["serde", "registry", "catalogue"] }`,
-    ],
+    [`happens-before = { ${path("core")}, features = ["serde", "registry", "catalogue"] }`],
     `use happens_before::{catalogue::CATALOGUE, protocols};
     pub use protocols::{zab::Zab, zookeeper::Registry};
     const _: () = assert!(protocols::PROTOCOLS.len() == 2);

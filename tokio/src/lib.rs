@@ -45,8 +45,11 @@ mod worker;
 
 pub use app::{App, Client};
 pub use disk::Disk;
-pub use happens_before_test::clients::{self, WithClients};
-pub use happens_before_test::{self, Cluster, Failure, Harness, NodeId};
+pub use happens_before_test;
+#[doc(no_inline)]
+pub use happens_before_test::clients;
+pub use happens_before_test::clients::WithClients;
+pub use happens_before_test::{Cluster, Failure, Harness, NodeId};
 #[cfg(feature = "hyper")]
 pub use hooks::Connector;
 pub use network::Network;

@@ -5,7 +5,7 @@ use crate::protocols::run;
 use happens_before::explore::vary::RunNumber;
 use happens_before::language::set_program;
 use happens_before_maelstrom::Shrinker;
-use happens_before_maelstrom::lab::{Coverage, STAGES, Stage, Verdict, judge, judge_varied_run};
+use happens_before_maelstrom::lab::{Coverage, STAGES, Stage, Verdict, judge, judge_varied};
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 
 /// Stands between a run's number and the earlier stage that it belongs to.
@@ -77,7 +77,7 @@ impl LabTest {
         let mut run = run(&scenario)?;
         run.keep_no_checkpoints();
         let (verdict, scenario) = match scope {
-            Some(scope) => judge_varied_run(&mut run, scope),
+            Some(scope) => judge_varied(&mut run, scope),
             None => (judge(&mut run), scenario),
         };
         let is_violation = matches!(verdict, Verdict::Failed(_));

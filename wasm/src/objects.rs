@@ -115,7 +115,12 @@ impl CheckView {
     pub fn undecided(verdict: Verdict) -> CheckView {
         let claim = Claim::of_verdict(&verdict, true);
         let word = claim.status.word();
-        CheckView { state: word.into(), status: word, detail: claim.reason, ..CheckView::of(verdict) }
+        CheckView {
+            state: word.into(),
+            status: word,
+            detail: claim.reason,
+            ..CheckView::of(verdict)
+        }
     }
 }
 

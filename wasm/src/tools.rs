@@ -308,9 +308,8 @@ impl Engine {
     /// # Errors
     /// Why it cannot run with that protocol.
     pub fn switched(text: &str, protocol: &str) -> Result<JsValue, JsValue> {
-        let find = |name: &str| {
-            DECLARATIONS.iter().copied().find(|it| it.name == name).ok_or(Vec::new())
-        };
+        let find =
+            |name: &str| DECLARATIONS.iter().copied().find(|it| it.name == name).ok_or(Vec::new());
         let switched = parse(text, DECLARATIONS)
             .and_then(|scenario| switch(text, find(scenario.protocol())?, find(protocol)?));
         switched.map(|other| object(&other)).map_err(|wrong| diagnostics(&wrong))

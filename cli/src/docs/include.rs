@@ -160,7 +160,7 @@ impl<'a> Include<'a> {
     /// The directive that fills this line, if there is one.
     fn of(line: &'a str) -> Option<Include<'a>> {
         let between = |open: &str, word: &str, close: &str| {
-            line.strip_prefix(open)?.trim_start().strip_prefix(word)?.strip_suffix(close)
+            line.strip_prefix(open)?.trim_start().strip_circumfix(word, close)
         };
         let snippet = ["\"", "'"].iter().find_map(|quote| between(SNIPPET, quote, quote));
         (between("{{", "#include", "}}").map(|target| Include::new(Tool::MdBook, target)))

@@ -118,6 +118,7 @@ pub fn renewed(file: &str, pins: &[Renewal]) -> String {
 mod tests {
     use super::*;
     use happens_before::protocols::find;
+    use std::assert_matches;
 
     const DIGEST: &str = "7367808d334100ad";
 
@@ -138,16 +139,16 @@ mod tests {
         for broken in
             ["# digest:", "# digest: 7367", "# digest: 7367808D334100AD", &line(other, raft)]
         {
-            assert!(matches!(judged(broken), Held::Broken(_)), "{broken}");
+            assert_matches!(judged(broken), Held::Broken(_), "{broken}");
         }
-        assert!(matches!(judged("# digest: 0000000000000000"), Held::Broken(_)), "any version");
+        assert_matches!(judged("# digest: 0000000000000000"), Held::Broken(_), "any version");
         let older = judged("# digest: 0000000000000000 (world 0, raft 1)");
-        assert!(matches!(older, Held::Older(why) if why.contains("world 0, raft 1")));
+        assert_matches!(older, Held::Older(why) if why.contains("world 0, raft 1"));
         let now = line(other, raft);
         for same_rules in
             [now.clone() + " # by Ann", now.replace("raft", "paxos"), format!("end 1s {now}")]
         {
-            assert!(matches!(judged(&same_rules), Held::Broken(_)), "{same_rules}");
+            assert_matches!(judged(&same_rules), Held::Broken(_), "{same_rules}");
         }
         assert_eq!(pins("\u{feff}# digest: x").count(), 1);
         assert_eq!(pins("# The digest: see below\nsay \"# digest: x\"\n").count(), 0);

@@ -206,7 +206,7 @@ fn tell(search: &dyn Search, claims: &Claims, text: &str, small: Option<String>,
             waiting: count.waiting,
             check,
             statement: way.map(|way| way.statement.clone()),
-            way: way.map_or(Vec::new(), |way| way.steps.clone()),
+            way: way.map_or_default(|way| way.steps.clone()),
             text: small,
         };
         return print_json_line(&report);

@@ -215,7 +215,7 @@ fn find(
     if let Source::Text(text) = source
         && let Some(cause) = cause(text)
     {
-        let own = guests::run(text).map_or(0, |run| run.parsed().seed());
+        let own = guests::run(text).map_or_default(|run| run.parsed().seed());
         return Some((own, text.clone(), cause));
     }
     let Seeds { from, to } = range(arguments);

@@ -40,7 +40,7 @@ pub struct Failure {
 pub fn check_of(text: &str, report: &Report) -> String {
     let Some(first) = report.violations.first() else { return String::new() };
     let checks = input::declaration_of(text).map_or(&[][..], |it| it.checks);
-    checks.get(usize::from(first.check)).map_or("", |check| check.plain).to_string()
+    checks.get(usize::from(first.check)).map_or_default(|check| check.plain).to_string()
 }
 
 /// All that a sweep found.

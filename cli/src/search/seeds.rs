@@ -11,6 +11,7 @@ use happens_before::explore::{chaos_text, liveness_test, random_bugs, random_run
 use happens_before::language::{Scenario, Span, parse, set_chaos, set_seed, suggest};
 use happens_before::protocols::{self, find};
 use happens_before_maelstrom::DECLARATIONS;
+use happens_before_test::shell_word;
 use std::path::PathBuf;
 
 /// The number of seeds that a thread takes, and records in the resume file, at a time.
@@ -189,10 +190,10 @@ impl Wanted {
     /// These flags as command-line arguments, for a replay command.
     pub fn words(&self) -> String {
         let file = self.file.as_ref().map(|file| file.display().to_string());
-        let file = file.map_or(String::new(), |file| format!(" {}", quoted(&file)));
+        let file = file.map_or_default(|file| format!(" {}", shell_word(&file)));
         let bugs: String = self.bug.iter().map(|bug| format!(" --bug {bug}")).collect();
         let chaos = self.chaos.as_ref();
-        let chaos = chaos.map_or(String::new(), |words| format!(" --chaos {}", quoted(words)));
+        let chaos = chaos.map_or_default(|words| format!(" --chaos {}", shell_word(words)));
         let catalogue = if self.catalogue { " --catalogue" } else { "" };
         let any_rules = if self.any_rules { " --any-rules" } else { "" };
         let protocol = match self.protocol.as_str() {
@@ -202,15 +203,6 @@ impl Wanted {
         let live = if self.live { " --live" } else { "" };
         format!("{file}{catalogue}{any_rules}{protocol}{live}{bugs}{chaos}")
     }
-}
-
-/// Quotes a word for the shell, unless all its characters are safe.
-fn quoted(word: &str) -> String {
-    let is_plain = |sign: char| sign.is_alphanumeric() || "/._-+=:,@%".contains(sign);
-    if !word.is_empty() && word.chars().all(is_plain) {
-        return word.to_string();
-    }
-    format!("'{}'", word.replace('\'', r"'\''"))
 }
 
 fn readable(text: &str, name: &str) -> Option<Scenario> {
@@ -271,18 +263,6 @@ impl Source {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_shell_reads_a_quoted_word_as_it_was() {
-        for (word, shown) in [
-            ("runs/a-1.hb", "runs/a-1.hb"),
-            ("my file.hb", "'my file.hb'"),
-            ("it's $5", r"'it'\''s $5'"),
-            ("", "''"),
-        ] {
-            assert_eq!(quoted(word), shown);
-        }
-    }
 
     #[test]
     fn pieces_and_shards_cover_a_range_once() {

@@ -230,7 +230,8 @@ fn judges_expectations(source: &Source, arguments: &Arguments) -> bool {
 fn warn_of_expectations(source: &Source, arguments: &Arguments) {
     match source {
         Source::Text(text) if !arguments.expect => {
-            let ignored = parse(text, DECLARATIONS).map_or(0, |it| count_ignored_expectations(&it));
+            let ignored =
+                parse(text, DECLARATIONS).map_or_default(|it| count_ignored_expectations(&it));
             if ignored > 0 {
                 let lines = counted(ignored as u64, "`expect` line");
                 eprintln!(

@@ -18,5 +18,5 @@ pub fn complain(wrong: &[Diagnostic], text: &str, file_name: &str) {
     if let Some(more) = wrong.len().checked_sub(COMPLAINTS_MAX).filter(|more| *more > 0) {
         said += &format!("error: {more} more are not shown.\n");
     }
-    eprintln!("{}", said.strip_suffix('\n').unwrap_or(&said));
+    eprintln!("{}", said.trim_suffix('\n'));
 }

@@ -61,12 +61,12 @@ pub fn read(info: &str) -> Option<Fence> {
     let is_list = info.trim_start().starts_with('{');
     let is_attribute = |word: &&str| word.starts_with(['#', '[']) || is_list && word.contains('=');
     let first = words.iter_mut().find(|word| !is_attribute(word))?;
-    let word = first.strip_prefix('.').unwrap_or(first);
+    let word = first.trim_prefix('.');
     let is_in_name = |it: char| it.is_ascii_alphanumeric() || "._-".contains(it);
     *first = word.trim_start_matches(is_in_name);
     let language = &word[..word.len() - first.len()];
     // VitePress allows `-vue` after any language.
-    let name = language.strip_suffix("-vue").unwrap_or(language).to_ascii_lowercase();
+    let name = language.trim_suffix("-vue").to_ascii_lowercase();
     if name != NAME {
         return is_almost_ours(&name).then(|| Fence::Misspelt(language.to_string()));
     }

@@ -138,7 +138,7 @@ pub fn blocks(text: &str) -> Vec<Fenced> {
 /// Removes the indent of the first line from every line that has it.
 fn dedent(code: &str) -> String {
     let indent = &code[..code.len() - code.trim_start_matches([' ', '\t']).len()];
-    code.split_inclusive('\n').map(|line| line.strip_prefix(indent).unwrap_or(line)).collect()
+    code.split_inclusive('\n').map(|line| line.trim_prefix(indent)).collect()
 }
 
 /// The page with each `<` in text or code masked, so that only real tags remain. Lines are kept.
@@ -169,7 +169,7 @@ pub fn html(text: &str) -> String {
         depth += change;
         blank_quote_marks(line, depth as usize);
     }
-    String::from_utf8_lossy(&bytes).into_owned()
+    String::from_utf8_lossy_owned(bytes)
 }
 
 fn blank_quote_marks(line: &mut [u8], count: usize) {
@@ -268,6 +268,7 @@ fn is_our_fence(line: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     const BLOCK: &str = "```happens-before\nseed 1\n\n# a\n```\n";
 
@@ -324,13 +325,13 @@ mod tests {
     #[test]
     fn an_indented_block_is_shown() {
         let found = blocks(&format!("Write:\n\n{}", within("    ", "    ")));
-        assert!(matches!(&found[..], [it] if it.is_shown && it.lines == (3..=7)), "{found:?}");
+        assert_matches!(&found[..], [it] if it.is_shown && it.lines == (3..=7), "{found:?}");
     }
 
     #[test]
     fn a_block_that_docusaurus_unwraps_is_found() {
         let found = blocks(&format!("````mdx-code-block\n<Tabs>\n\n{BLOCK}</Tabs>\n````\n"));
-        assert!(matches!(&found[..], [it] if it.is_shown && it.lines == (4..=8)), "{found:?}");
+        assert_matches!(&found[..], [it] if it.is_shown && it.lines == (4..=8), "{found:?}");
     }
 
     #[test]

@@ -46,7 +46,7 @@ pub fn hint_for(path: &Path) -> String {
 /// Prints the error for a subcommand that needs a scenario.
 pub fn complain(typed: &str, protocol: &Declaration) {
     let (name, scenarios) = (protocol.name, scenarios(protocol));
-    let example = scenarios.first().map_or(String::new(), |it| format!(", such as {}", it.name));
+    let example = scenarios.first().map_or_default(|it| format!(", such as {}", it.name));
     eprintln!(
         "error: “{typed}” is a protocol, and this command needs a scenario{example}. To list the \
          protocol's {}: happens-before catalogue {name}",

@@ -36,7 +36,7 @@ pub fn of_test(live: Live, out: impl Write) -> io::Result<Vec<String>> {
     let outline = Outline::of(live.world(), live.replay_end_us());
     live.replay(|run| {
         outline.record(run, out)?;
-        Ok(run.causes().map_or_else(Vec::new, |_| run.transcript().steps()))
+        Ok(run.causes().map_or_default(|_| run.transcript().steps()))
     })
 }
 

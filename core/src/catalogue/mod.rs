@@ -44,12 +44,6 @@ pub fn digests() -> String {
     }))
 }
 
-/// The same list with the digests that are pinned in the files, without running anything.
-#[doc(hidden)]
-pub fn pinned_digests() -> String {
-    digest_list(FILES.iter().map(|file| format!("{} {}\n", file.name, file.digest)))
-}
-
 fn digest_list(lines: impl Iterator<Item = String>) -> String {
     let version = |protocol: &&Declaration| format!("{} {}", protocol.name, protocol.version);
     let versions: Vec<String> = DECLARATIONS.iter().map(version).collect();

@@ -47,7 +47,7 @@ pub use live::liveness_test;
 pub use promises::{promises, promises_under};
 pub use reference_checker::ReferenceChecker;
 pub use shrink::{
-    Hit, Progress, Proposal, Reductions, Shrink, ShrinkError, Size, claims_with_seed, violates_any,
+    Hit, Progress, Proposal, Reductions, Shrink, ShrinkError, Size, claims_with_seed,
 };
 pub use survey::{
     PROGRESS, PromiseResult, Row, SYSTEMS, Survey, SystemModel, survey, survey_with_unknown,

@@ -429,13 +429,6 @@ fn without_annotations(scenario: &Scenario, keeps: impl Fn(&Kind) -> bool) -> Sc
     if length_us != PLAY_US || bare.chaos().is_some() { bare.with_end(length_us) } else { bare }
 }
 
-/// Whether the scenario violates any check when it runs with this seed.
-pub fn violates_any(scenario: &Scenario, protocol: &Registered, seed: u64) -> bool {
-    let scenario = with_seed(scenario, seed);
-    let world = play_until(&scenario, protocol, |world| !world.violations().is_empty());
-    !world.violations().is_empty()
-}
-
 /// What a search for a violated check has judged in the run with this seed. It stops at the first
 /// violation, even if the scenario expects that, and it judges none of the scenario's lines.
 pub fn claims_with_seed(scenario: &Scenario, protocol: &Registered, seed: u64) -> Claims {

@@ -344,8 +344,8 @@ pub fn share_fragment(text: &str, at_us: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use core::assert_matches;
     use super::*;
+    use core::assert_matches;
 
     const SCENARIO: &str =
         "scenario \"a <b> & c\"\nprotocol raft\n\nwhen leader say \"{node} *leads*.\"\nend 1s\n";

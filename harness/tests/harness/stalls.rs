@@ -1,7 +1,7 @@
 //! A missed deadline says what is stuck, and whether more time would do.
 
-use std::assert_matches;
 use happens_before_test::{Cluster, Failure, Harness, Io, Node, NodeId};
+use std::assert_matches;
 use std::time::Duration;
 
 const TICK: Duration = Duration::from_millis(50);

@@ -227,7 +227,8 @@ fn unrecognised(count: usize, parser: &str) -> String {
 /// If every execution holds the events of only one process, labels each process's executions 1, 2,
 /// 3 and so on. This matches up the executions in concatenated GoVector logs.
 fn number_by_host(executions: &mut [Execution]) {
-    let has_one_host = |it: &Execution| it.entries.windows(2).all(|two| two[0].host == two[1].host);
+    let has_one_host =
+        |it: &Execution| it.entries.array_windows().all(|[one, next]| one.host == next.host);
     if !executions.iter().all(has_one_host) {
         return;
     }
@@ -378,7 +379,7 @@ fn execution(
         at = end;
         let offset = found.name("clock").map_or(begin, |it| range.start + it.start());
         let line = lines.line_of(offset);
-        let group = |name: &str| found.name(name).map_or("", |it| it.as_str());
+        let group = |name: &str| found.name(name).map_or_default(|it| it.as_str());
         let host = group("host").to_string();
         let clock = clock(group("clock"), line)?;
         if !clock.contains_key(&host) {

@@ -89,7 +89,7 @@ pub fn recording(
             leaving[event.host][event.index].iter().map(|&to| (to, time_us(to))).collect();
         sent[event.host][event.index] = writer.send(event, time_us(event), &ends);
     }
-    let end_us = by_time.last().map_or(0, |&last| time_us(last)) + STEP_US;
+    let end_us = by_time.last().map_or_default(|&last| time_us(last)) + STEP_US;
     let _ = writeln!(writer.out, "{}", json!({"end": end_us}));
     Ok(writer.out)
 }

@@ -61,7 +61,7 @@ fn message(logged: &Logged, line: usize) -> Result<Value, Unreadable> {
         Logged::Json(message) => json::parse(message, line),
         Logged::Struct(src, dest, body) => {
             let text = |text: &str| Value::Text(text.to_string());
-            let body = json::parse(body.strip_suffix('}').unwrap_or(body), line)?;
+            let body = json::parse(body.trim_suffix('}'), line)?;
             let fields = [("body", body), ("dest", text(dest)), ("src", text(src))];
             Ok(Value::Map(fields.map(|(name, value)| (text(name), value)).into()))
         }

@@ -55,7 +55,7 @@ impl Processes {
             it.named |= process.is_some();
             match process {
                 Some(Value::Int(number)) => {
-                    it.fresh = it.fresh.max(u64::try_from(*number).map_or(0, |it| it + 1));
+                    it.fresh = it.fresh.max(u64::try_from(*number).map_or_default(|it| it + 1));
                 }
                 Some(name) if is_active => names.extend(name.word().filter(|it| *it != "nemesis")),
                 _ => {}

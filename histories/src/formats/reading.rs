@@ -46,7 +46,7 @@ impl Place {
 
     /// Returns a function from record index to position, given the first line of each record.
     pub(super) fn of_records(lines: &[usize]) -> impl Fn(usize) -> Place {
-        let by_line = lines.windows(2).all(|two| two[0] < two[1]);
+        let by_line = lines.array_windows().all(|[one, next]| one < next);
         move |index| match by_line {
             true => Place::of_line(lines[index]),
             false => Place { line: lines[index], index, unit: Unit::Record },

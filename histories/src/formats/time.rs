@@ -91,7 +91,7 @@ pub fn time_of_day(text: &str) -> Option<i64> {
         return None;
     }
     let mut seconds = digits(text, 0, 2)? * 3_600 + digits(text, 3, 2)? * 60 + digits(text, 6, 2)?;
-    let rest = text[8..].strip_prefix(['.', ',']).unwrap_or(&text[8..]);
+    let rest = text[8..].trim_prefix(['.', ',']);
     let (fraction, zone) = rest.split_at(rest.bytes().take_while(u8::is_ascii_digit).count());
     if let (Some(hours), Some(minutes)) = (digits(zone, 1, 2), digits(zone, 4, 2)) {
         let sign = i64::from(zone.starts_with('+')) - i64::from(zone.starts_with('-'));

@@ -166,7 +166,7 @@ fn read(calls: &mut [Call], question: &Question) -> Result<History, Unreadable> 
             (Ending::Fail, _) => (Outcome::Fail, &call.event.value),
             _ => (Outcome::Info, &call.event.value),
         };
-        let mut ops = Vec::with_capacity(value.list().map_or(0, <[Value]>::len));
+        let mut ops = Vec::with_capacity(value.list().map_or_default(<[Value]>::len));
         for (function, key, value) in micro(value).ok_or_else(|| call.unsupported(model))? {
             let fresh = keys.len() as u32;
             let key = *keys.entry(key.clone()).or_insert_with_key(|key| {

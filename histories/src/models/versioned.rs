@@ -144,6 +144,6 @@ impl Specification for Store {
     }
 
     fn weight(&self, state: &Entry) -> usize {
-        state.value.word().map_or(0, str::len)
+        state.value.word().map_or_default(str::len)
     }
 }

@@ -76,12 +76,7 @@ pub fn judge(run: &mut Run) -> Verdict {
 
 /// The same for a run whose faults are chosen within this scope. It also returns the scenario that
 /// has them as lines.
-pub fn judge_varied(mut run: Run, scope: Scope) -> (Verdict, String) {
-    judge_varied_run(&mut run, scope)
-}
-
-/// Like [`judge_varied`], for a caller that looks at the run's world afterwards.
-pub fn judge_varied_run(run: &mut Run, scope: Scope) -> (Verdict, String) {
+pub fn judge_varied(run: &mut Run, scope: Scope) -> (Verdict, String) {
     let mut variation = Variation::new(scope, run.world_mut());
     let verdict = play(run, |world| variation.react(world, crate::message_type));
     let (text, parsed) = (run.text().to_string(), run.parsed().clone());

@@ -1,6 +1,5 @@
 //! Programs in a sandbox: verdicts, diagnoses, rewinding and shrinking.
 
-use std::assert_matches;
 use super::fake::{run, sandbox};
 use super::{scenario, violations};
 use crate::{PROTOCOLS, summary};
@@ -9,6 +8,7 @@ use happens_before::explore::Shrink;
 use happens_before::export::{Still, still};
 use happens_before::run::{Stop, words_of};
 use happens_before::world::TraceEventKind;
+use std::assert_matches;
 
 const SPLIT: &str = "at 500ms partition n0 | n1 n2";
 

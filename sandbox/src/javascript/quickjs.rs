@@ -167,7 +167,9 @@ impl QuickJs<'_> {
     pub fn words(&self, address: u32, count: u32) -> Result<[u32; 4], Trap> {
         let bytes = self.0.read(address, 4 * count.min(4) as usize)?;
         let (words, _) = bytes.as_chunks();
-        Ok(std::array::from_fn(|index| words.get(index).map_or_default(|it| u32::from_le_bytes(*it))))
+        Ok(std::array::from_fn(|index| {
+            words.get(index).map_or_default(|it| u32::from_le_bytes(*it))
+        }))
     }
 
     pub fn free(&mut self, values: &[Value]) -> Result<(), Halt> {

@@ -1,7 +1,6 @@
 //! Compiled code gives the interpreter's output in every step, including the work that it counts.
 //! These tests need the feature `jit` and Go, so only `npm run test:all -- jit` runs them.
 
-use std::assert_matches;
 use crate::programs;
 use crate::support::Node;
 use happens_before::run::Run;
@@ -11,6 +10,7 @@ use happens_before_sandbox::Execution::{self, Compiled, Interpreted, Tiered};
 use happens_before_sandbox::javascript::sandbox_with;
 use happens_before_sandbox::wasi::Module;
 use serde_json::{Value, json};
+use std::assert_matches;
 use std::cell::Cell;
 use std::path::Path;
 use std::rc::Rc;

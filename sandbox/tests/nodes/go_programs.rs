@@ -1,10 +1,10 @@
 //! Go programs. These tests need Go, so only `npm run test:all -- go` runs them.
 
-use std::assert_matches;
 use crate::support::{Node, assert_stopped, load, probe, start, violation};
 use happens_before_maelstrom::lab::{self, STAGES, Stage, Verdict};
 use happens_before_maelstrom::{Nemesis, Options, Workload};
 use happens_before_sandbox::wasi::Module;
+use std::assert_matches;
 use std::sync::LazyLock;
 
 static GO: LazyLock<Module> = LazyLock::new(|| load(crate::programs::go()));

@@ -1,6 +1,5 @@
 //! The Raft lab's reports, checks and picture. `tests/node/raft-stages.test.ts` tests its stages.
 
-use std::assert_matches;
 use happens_before::check::Judgement;
 use happens_before::recorded::record;
 use happens_before::run::Run;
@@ -8,6 +7,7 @@ use happens_before::view::Safety;
 use happens_before_maelstrom::lab::{self, Coverage, DECLARATION, STAGES, Verdict};
 use happens_before_maelstrom::{PROTOCOLS, Shrinker, set_sandbox};
 use happens_before_sandbox::javascript;
+use std::assert_matches;
 
 const REFERENCE: &str = include_str!("../../../maelstrom/lab/raft.js");
 const THREE_NODES: &str = "protocol raft-lab\nlatency 5ms\nend 15s";

@@ -3,7 +3,7 @@
 use super::{play, shop_with, started};
 use crate::test_seeds::random_seeds;
 use happens_before::explore::{
-    CrossChecks, Shrink, liveness_test, freeze, judge_expectations, judge_run, random_run,
+    CrossChecks, Shrink, freeze, judge_expectations, judge_run, liveness_test, random_run,
 };
 use happens_before::export::{describe, mermaid, shiviz};
 use happens_before::run::{Measurements, words_of};

@@ -5,13 +5,7 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { CheckView, LineView } from "../../engine/interface.js";
-import {
-  isBroken,
-  isTest,
-  STATUS_ICONS,
-  statusText,
-  summaryOf,
-} from "../session/check-status.js";
+import { isBroken, isTest, STATUS_ICONS, statusText, summaryOf } from "../session/check-status.js";
 import { checkClientHistory } from "../session/history-check.js";
 import type { CurrentRun } from "../session/current-run.js";
 import type { Dialogs } from "./dialogs.js";

@@ -66,8 +66,7 @@ pub fn run(arguments: &Arguments) -> Status {
         }
         return Status::Done;
     };
-    let Some(declaration) = resolve_protocol(name, DECLARATIONS).map(|(it, _)| it)
-    else {
+    let Some(declaration) = resolve_protocol(name, DECLARATIONS).map(|(it, _)| it) else {
         input::complain_of_protocol(name);
         return Status::Unreadable;
     };

@@ -5,11 +5,11 @@ use super::about;
 use super::language::events;
 use super::table::{code, plain, table};
 use happens_before::catalogue::{CATALOGUE, Entry, path};
+use happens_before::declare::Mode;
 use happens_before::declare::{
     Argument, Bug, CommandArgument, Conditional, Declaration, Parameter, Promise, Symbol, Unit,
     UntoleratedFault,
 };
-use happens_before::declare::{Mode};
 use happens_before::export::key_instant;
 use happens_before::faults::FAULTS;
 use happens_before::language::{Range, Scenario};
@@ -99,7 +99,7 @@ fn run(shown: &Shown, fenced: bool) -> String {
     let Entry { name, title, about, text, .. } = shown.entry;
     if fenced {
         // Open the player at the run's key instant, such as its first violation.
-        let at_us = Run::new(text).map_or(0, |mut run| key_instant(&mut run));
+        let at_us = Run::new(text).map_or_default(|mut run| key_instant(&mut run));
         let at = Range { low: at_us, high: at_us };
         format!("{}\n\n```happens-before at={at}\n{}\n```\n", plain(about), text.trim_end())
     } else {

@@ -148,7 +148,7 @@ fn membership(run: &Run) -> Vec<Moment> {
     {
         let Some(description) = description(event) else { continue };
         let node = run.names()[event.node.index()].clone();
-        let peer = run.names().get(event.peer.index()).map_or("", String::as_str);
+        let peer = run.names().get(event.peer.index()).map_or_default(String::as_str);
         let mut change = description.replace("{peer}", peer);
         if change.contains('{') {
             while replay.events().len() <= id && replay.step() {}

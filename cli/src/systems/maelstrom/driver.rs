@@ -118,7 +118,7 @@ impl<'a> Driver<'a> {
     /// Reads the test's clock. Any time that has passed since it was last read, other than by
     /// waiting on purpose, is time in which messages were held up.
     fn now_us(&mut self) -> u64 {
-        let now_us = self.origin.map_or(0, micros_since).max(self.live.time_us());
+        let now_us = self.origin.map_or_default(micros_since).max(self.live.time_us());
         self.note_delay(self.expected_us, now_us);
         self.expected_us = now_us;
         now_us

@@ -22,7 +22,7 @@ impl Line {
     /// Formats the operation's line for `history.edn` and for `history.txt`.
     pub fn texts(&self, index: usize) -> [String; 2] {
         let Line { time_ns, process, kind, function, value, error, rest } = self;
-        let error_after = |label| error.as_ref().map_or(String::new(), |it| format!("{label}{it}"));
+        let error_after = |label| error.as_ref().map_or_default(|it| format!("{label}{it}"));
         [
             format!(
                 "{{:index {index}, :time {time_ns}, :type :{kind}, :process {process}, \

@@ -154,7 +154,7 @@ impl<'a> Plan<'a> {
         let (options, subject, (lines, scope)) = match stage {
             Some(stage) => {
                 let run = stage.run(number);
-                let nodes = parse(&run.0, DECLARATIONS).map_or(0, |it| it.nodes());
+                let nodes = parse(&run.0, DECLARATIONS).map_or_default(|it| it.nodes());
                 (Options { nodes, ..stage.options(seed) }, stage.name, run)
             }
             None => {

@@ -76,7 +76,7 @@ impl Verdict {
         };
         let summary =
             violation.filter(|_| check == BEHAVIOUR).map(|it| world.evidence(it)).and_then(|it| {
-                let hint = it.hint.as_ref().map_or_else(String::new, |it| format!(" Hint: {it}"));
+                let hint = it.hint.as_ref().map_or_default(|it| format!(" Hint: {it}"));
                 Some(it.summary.clone()? + &hint)
             });
         Verdict {

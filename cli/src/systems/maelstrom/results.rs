@@ -49,8 +49,7 @@ pub fn text(report: &Report, live: &Live, workload: Workload) -> String {
     let servers = net(by_servers, between_servers) + &per_op(by_servers);
     let details = details(live.world(), workload).into_iter();
     let details: String = details.map(|entry| format!(",\n            {entry}")).collect();
-    let latencies =
-        summary.latency.map_or(String::new(), |it| format!(", :latencies {}", quantiles(it)));
+    let latencies = summary.latency.map_or_default(|it| format!(", :latencies {}", quantiles(it)));
     let (stats, fraction) = (counts(&summary.operations), summary.availability().unwrap_or(1.0));
     let valid = match report.claims.conclusion() {
         Conclusion::Holds => "true",

@@ -253,5 +253,5 @@ fn is_code(line: &str) -> bool {
 }
 
 fn end_of(scenario: &str) -> u64 {
-    parse(scenario, DECLARATIONS).map_or(0, |it| it.length_us())
+    parse(scenario, DECLARATIONS).map_or_default(|it| it.length_us())
 }

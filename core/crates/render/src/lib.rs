@@ -54,7 +54,7 @@ pub use whole::{Stage, StageLayout};
 
 use alloc::string::String;
 use alloc::vec::Vec;
-use declare::{Family};
+use declare::Family;
 #[cfg(test)]
 use happens_before::{catalogue, explore, run};
 use happens_before_sim::{declare, process, view, world};

@@ -64,11 +64,7 @@ impl Lines {
         let usual = if text.contains("\r\n") { "\r\n" } else { "\n" };
         let line = |raw: &str| {
             let ending = ["\r\n", "\n"].into_iter().find(|it| raw.ends_with(it)).unwrap_or(usual);
-            Line {
-                source: raw.trim_suffix(ending).into(),
-                ending,
-                is_written: false,
-            }
+            Line { source: raw.trim_suffix(ending).into(), ending, is_written: false }
         };
         Lines {
             all: text.trim_prefix(BOM).split_inclusive('\n').map(line).collect(),

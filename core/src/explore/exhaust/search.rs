@@ -176,7 +176,8 @@ impl<P: Explored> StateSpace<P> {
         checker: P::Check,
     ) {
         let mut state = State::default();
-        let epoch = |server: &Server<P>| server.process.as_ref().map_or_default(|p| p.status().epoch);
+        let epoch =
+            |server: &Server<P>| server.process.as_ref().map_or_default(|p| p.status().epoch);
         self.epoch_max = servers.iter().map(epoch).max().unwrap_or(0) + self.bounds.epochs;
         for (from, to, message) in flights {
             let packet = self.intern_packet(from, to, message);

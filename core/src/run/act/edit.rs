@@ -85,7 +85,10 @@ fn when_fates_differ(old: &Plan, new: &Plan, run: &Run) -> u64 {
             let kernel = &checkpoint.world.kernel;
             messages.iter().all(|&(from, to, kind, count)| kernel.sent(from, to, kind) < count)
         };
-        return run.checkpoints.last_with(none_sent).map_or_default(|checkpoint| checkpoint.time_us);
+        return run
+            .checkpoints
+            .last_with(none_sent)
+            .map_or_default(|checkpoint| checkpoint.time_us);
     }
     let sent = |event: &TraceEvent| {
         event.what == TraceEventKind::Send

@@ -1,6 +1,5 @@
 //! Tests of the comments with which a scenario describes its picture.
 
-use core::assert_matches;
 use crate::diagram::figure::{Figure, Part};
 use crate::diagram::{Diagram, Past};
 use crate::language::OperationCall;
@@ -11,6 +10,7 @@ use crate::world::{Protocol, Setup, WorldView};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::assert_matches;
 
 const RAFT: &str = "protocol raft\nnodes 3\nclient c1\nat 20ms timeout n1\nend 4s\n";
 

@@ -170,8 +170,7 @@ fn overdue(run: &Run, situation: &Situation) -> Option<String> {
     let reasons =
         world.members.why_not(&world.kernel, run.events(), Question::Answer(operation.id));
     let is_new = |it: &&Reason| !mentions(situation, it.sentence.trim_end_matches('.'));
-    let why =
-        reasons.first().filter(is_new).map_or_default(|it| format!(". {}", it.sentence));
+    let why = reasons.first().filter(is_new).map_or_default(|it| format!(". {}", it.sentence));
     Some(format!("{client} has waited {waited} for an answer to “{request}”{why}"))
 }
 

@@ -1,4 +1,3 @@
-use core::assert_matches;
 use super::table::Table;
 use crate::catalogue::CATALOGUE;
 use crate::declare::CheckKind;
@@ -10,6 +9,7 @@ use crate::run::{Beat, Run};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::assert_matches;
 
 fn from_catalogue(name: &str) -> &'static str {
     CATALOGUE.iter().find(|entry| entry.name == name).expect("a scenario").text

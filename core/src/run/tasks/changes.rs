@@ -126,10 +126,7 @@ fn of_settings(old: &Scenario, run: &Run) -> Vec<Change> {
     };
     let (before, after) = (settings(old), settings(new));
     let line = |among: &[(String, &Kind)], name: &str| {
-        among
-            .iter()
-            .find(|(other, _)| other == name)
-            .map_or_default(|it| it.1.to_string())
+        among.iter().find(|(other, _)| other == name).map_or_default(|it| it.1.to_string())
     };
     let removed = before.iter().filter(|(name, _)| line(&after, name).is_empty());
     let changed = after.iter().chain(removed).filter_map(|(name, kind)| {

@@ -31,11 +31,11 @@ pub fn qualified(namespace: &str, key: Value) -> Value {
 }
 
 fn number(token: &str) -> Option<Value> {
-    let unsigned = token.strip_prefix(['+', '-']).unwrap_or(token);
+    let unsigned = token.trim_prefix(['+', '-']);
     if !unsigned.starts_with(|it: char| it.is_ascii_digit()) {
         return None;
     }
-    if unsigned.strip_suffix('N').unwrap_or(unsigned).bytes().all(|it| it.is_ascii_digit()) {
+    if unsigned.trim_suffix('N').bytes().all(|it| it.is_ascii_digit()) {
         return Some(Value::integer(token.trim_end_matches('N')));
     }
     let sign = if token.starts_with('-') { "-" } else { "" };

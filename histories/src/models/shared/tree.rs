@@ -41,7 +41,7 @@ fn hash(value: &impl Hash) -> u64 {
 
 impl<K, V> Tree<K, V> {
     pub fn len(&self) -> usize {
-        self.0.as_ref().map_or(0, |node| node.len)
+        self.0.as_ref().map_or_default(|node| node.len)
     }
 
     /// The estimated number of bytes that this map does not share with the one it was derived from.
@@ -73,7 +73,7 @@ impl<K, V> Tree<K, V> {
     }
 
     fn hash(&self) -> u64 {
-        self.0.as_ref().map_or(0, |node| node.hash)
+        self.0.as_ref().map_or_default(|node| node.hash)
     }
 
     fn node(left: Self, entry: &Rc<Entry<K, V>>, right: Self) -> Self {

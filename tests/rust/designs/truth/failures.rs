@@ -1,11 +1,11 @@
 //! "Find a failure" against the single points of failure that follow from a design's graph.
 
-use std::assert_matches;
 use super::generate::Design;
 use super::{findings, source};
 use crate::test_seeds::{fixed_seeds, random_seeds};
 use happens_before::design::answers::Inquiry;
 use happens_before_test::parallel;
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 /// A design with so many workers that no fault overloads it, and its single points of failure.

@@ -88,11 +88,11 @@ impl Debug for Value {
 
 #[cfg(test)]
 mod tests {
-    use core::assert_matches;
     use super::*;
     use crate::draw::StableHasher;
     use alloc::string::ToString;
     use alloc::vec::Vec;
+    use core::assert_matches;
 
     fn hash(value: &impl Hash) -> u64 {
         let mut hasher = StableHasher::with_state(0);

@@ -183,7 +183,8 @@ impl Quorums {
         match self {
             Quorums::Any { need, .. } => who.count() >= *need,
             Quorums::Votes { votes, need } => {
-                let of = |member: u16| votes.get(usize::from(member)).map_or_default(|&v| u32::from(v));
+                let of =
+                    |member: u16| votes.get(usize::from(member)).map_or_default(|&v| u32::from(v));
                 who.iter().map(of).sum::<u32>() >= *need
             }
             Quorums::Grid { rows, columns, take } => take.suffices(*rows, *columns, who),

@@ -16,11 +16,11 @@ mod situation;
 mod tests;
 mod why_not;
 
-pub use self::client::{Client};
+pub use self::client::Client;
 pub use check::Invariants;
 pub use declare::Config;
 pub use message::{Content, Message, Record};
-pub use replica::{Replica};
+pub use replica::Replica;
 pub use rules::{Rule, Rules};
 
 use crate::kit::*;

@@ -33,7 +33,12 @@ impl Setting for Topology {
     }
 }
 
-const fn time(name: &'static str, default_us: u64, least_us: u64, about: &'static str) -> Parameter {
+const fn time(
+    name: &'static str,
+    default_us: u64,
+    least_us: u64,
+    about: &'static str,
+) -> Parameter {
     duration(name, default_us, least_us..=secs(600), Scale::Fixed, about).live()
 }
 

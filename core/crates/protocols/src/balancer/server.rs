@@ -213,7 +213,8 @@ impl Server {
 
     fn service_time_us(&self, cx: &mut Context<Node>) -> u64 {
         let (warm_us, warm_up_us) = (self.config.work.draw_us(cx), self.config.warm_up_us);
-        let left_us = self.ready_us.map_or_default(|it| (it + warm_up_us).saturating_sub(cx.now_us()));
+        let left_us =
+            self.ready_us.map_or_default(|it| (it + warm_up_us).saturating_sub(cx.now_us()));
         warm_us + (COLD_PENALTY * warm_us * left_us).checked_div(warm_up_us).unwrap_or(0)
     }
 

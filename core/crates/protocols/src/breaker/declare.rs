@@ -7,7 +7,12 @@ use crate::common::traffic::service::{Defence, Kind, State};
 use crate::kit::Field::{Node, To};
 use crate::kit::*;
 
-const fn time(name: &'static str, default_us: u64, latencies: u64, about: &'static str) -> Parameter {
+const fn time(
+    name: &'static str,
+    default_us: u64,
+    latencies: u64,
+    about: &'static str,
+) -> Parameter {
     duration(name, default_us, 1..=secs(600), Scale::MaxLatencies(latencies), about).live()
 }
 

@@ -18,7 +18,7 @@ mod why_not;
 
 pub use check::Invariants;
 pub use declare::{Config, Order};
-pub use group::{Delivered};
+pub use group::Delivered;
 pub use message::{Message, Record};
 pub use rules::{Rule, Rules};
 pub use server::Server;

@@ -152,7 +152,9 @@ impl Participant {
 
     fn wait(&mut self, waiter: Waiter, cx: &mut Context<Node>) {
         if !self.waiting.contains(&waiter) && self.waiting.len() < WAITING_MAX {
-            cx.event(Event::Wait).index(self.lock.map_or_default(|lock| lock.work.txn.into())).emit();
+            cx.event(Event::Wait)
+                .index(self.lock.map_or_default(|lock| lock.work.txn.into()))
+                .emit();
             self.waiting.push(waiter);
         }
     }
@@ -181,7 +183,8 @@ impl Participant {
             return;
         }
         let lock = self.lock_of(txn);
-        let change = lock.filter(|_| decision == Decision::Commit).map_or_default(|it| it.work.change);
+        let change =
+            lock.filter(|_| decision == Decision::Commit).map_or_default(|it| it.work.change);
         match decision {
             Decision::Commit => cx.event(Event::Commit).index(txn.into()).emit(),
             Decision::Abort => cx.event(Event::Abort).index(txn.into()).emit(),

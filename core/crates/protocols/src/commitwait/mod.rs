@@ -26,7 +26,7 @@ pub use check::Invariants;
 pub use declare::Config;
 pub use message::{Answer, Anything, Message, Record, Transaction, Wish};
 pub use rules::{Rule, Rules};
-pub use server::{Server};
+pub use server::Server;
 
 use crate::common::checks::deferred::judge_so_far;
 use crate::common::checks::remains::as_concluded;

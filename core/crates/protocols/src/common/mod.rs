@@ -14,4 +14,3 @@ pub(crate) mod random;
 #[cfg(test)]
 pub(crate) mod testing;
 pub(crate) mod traffic;
-

@@ -34,7 +34,7 @@ use declare::State;
 /// The controller is always n1.
 const CONTROLLER: NodeId = NodeId(0);
 
-/// The protocol. Its process is a [`ClusterNode`], which has a [`Node`] for each partition.
+/// The protocol. Its process is a `ClusterNode`, which has a `Node` for each partition.
 pub struct Kafka;
 
 /// Parameters and rules of a run.

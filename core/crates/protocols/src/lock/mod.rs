@@ -22,7 +22,7 @@ pub use self::client::{Client, Held, Phase};
 pub use check::Invariants;
 pub use message::{Ask, Holding, Message, Record, Told, Turn};
 pub use rules::{Rule, Rules};
-pub use server::{Server};
+pub use server::Server;
 
 use crate::common::checks::deferred::judge_so_far;
 use crate::common::checks::remains::as_concluded;

@@ -16,7 +16,7 @@ mod tests;
 mod why_not;
 
 pub use check::Invariants;
-pub use log::{Slot};
+pub use log::Slot;
 pub use message::{Ballot, Message, Record};
 pub use rules::{Rule, Rules};
 pub use server::{Role, Server};

@@ -252,7 +252,10 @@ impl Actor<Node> for Miner {
             .field("work", tree.work(*tip))
             .field("tip-miner", last_miner.as_deref().unwrap_or("none"))
             .field("mempool", mempool.len())
-            .field("secret-blocks", self.attack.as_ref().map_or_default(|attack| attack.blocks.len()))
+            .field(
+                "secret-blocks",
+                self.attack.as_ref().map_or_default(|attack| attack.blocks.len()),
+            )
     }
 
     fn heap_size(&self, later: Option<&Self>) -> usize {

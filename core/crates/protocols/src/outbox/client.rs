@@ -93,7 +93,8 @@ impl Client {
         cx.set_timer(Timer::GiveUp, self.config.client_us);
         let Some(mut action) = action else {
             let own = self.written.iter().find(|(known, _)| *known == key);
-            let version = own.filter(|_| self.config.reads_wait).map_or_default(|(_, version)| *version);
+            let version =
+                own.filter(|_| self.config.reads_wait).map_or_default(|(_, version)| *version);
             let query = Message::Query { number, key, version };
             return cx.send(self.config.nodes.consumer, query, WriteId::NONE);
         };

@@ -28,7 +28,8 @@ impl Explored for Raft {
                 Record::Vote(candidate) => vote = Some(*candidate),
                 Record::Entry(entry) => log.push(&**entry),
                 Record::Truncate(index) => {
-                    let base = snapshot.map_or_default(|snapshot: &Rc<Snapshot>| snapshot.last_index);
+                    let base =
+                        snapshot.map_or_default(|snapshot: &Rc<Snapshot>| snapshot.last_index);
                     log.truncate(index.saturating_sub(base + 1) as usize);
                 }
                 Record::Snapshot(new) => {

@@ -22,13 +22,14 @@ pub use check::Invariants;
 pub use configuration::Configuration;
 pub use declare::Config;
 #[cfg(test)]
-use message::{AppendEntries, Appended, InstallSnapshot, Installed, Later, Outcome, RequestVote, Vote};
-#[cfg(test)]
-use {server::Progress, snapshot::Item, snapshot::Snapshot};
-pub use message::{
-    Compacted, Content, Entries, Entry, Message, Record, };
+use message::{
+    AppendEntries, Appended, InstallSnapshot, Installed, Later, Outcome, RequestVote, Vote,
+};
+pub use message::{Compacted, Content, Entries, Entry, Message, Record};
 pub use rules::{Rule, Rules};
 pub use server::{ReadMode, Role, Server};
+#[cfg(test)]
+use {server::Progress, snapshot::Item, snapshot::Snapshot};
 
 pub(crate) use declare::{Event, Kind, State};
 

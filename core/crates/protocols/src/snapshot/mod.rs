@@ -25,7 +25,7 @@ mod why_not;
 
 pub use branch::{Branch, Channel, Recording};
 pub use check::Invariants;
-pub use checkpoint::{Record};
+pub use checkpoint::Record;
 pub use declare::Config;
 pub use message::{Body, Message};
 pub use rules::{Rule, Rules};

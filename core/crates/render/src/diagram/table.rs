@@ -43,11 +43,13 @@ impl Columns {
         let widest = |of: &dyn Fn(&Row) -> f64| rows.iter().map(of).fold(0.0, f64::max);
         let label = widest(&|row| Style::BOLD.width(&row.label)).min(width * LABEL_SHARE);
         let label = if label > 0.0 { label + 12.0 } else { 0.0 };
-        let votes = widest(&|row| row.votes.map_or_default(|votes| labels::votes_width(votes) + 10.0));
+        let votes =
+            widest(&|row| row.votes.map_or_default(|votes| labels::votes_width(votes) + 10.0));
         let count = rows.iter().map(|row| row.cells.len()).fold(table.columns.len(), usize::max);
         let column = |index: usize| {
             let heading = table.columns.get(index).map_or_default(|text| Style::FAINT.width(text));
-            widest(&|row| row.cells.get(index).map_or_default(|chips| chips_width(chips))).max(heading)
+            widest(&|row| row.cells.get(index).map_or_default(|chips| chips_width(chips)))
+                .max(heading)
         };
         let mut cells: Vec<f64> = (0..count).map(column).collect();
         let room = width - label - votes;

@@ -49,8 +49,7 @@ fn collect<'a>(inner: &'a str, path: &str, depth: usize, fields: &mut Vec<(Strin
 /// lost its end.
 pub(super) fn content(text: &str) -> Option<&str> {
     let rest = text.trim_start_matches(is_in_name).trim_start();
-    let between =
-        |open, close| rest.strip_prefix(open).map(|it| it.trim_suffix(close));
+    let between = |open, close| rest.strip_prefix(open).map(|it| it.trim_suffix(close));
     between('{', '}').or_else(|| between('(', ')'))
 }
 

@@ -108,11 +108,6 @@ impl Row {
         Row { is_highlighted, ..self }
     }
 
-    /// Brackets it if `is_bracketed`.
-    pub fn bracket_if(self, is_bracketed: bool) -> Row {
-        Row { is_bracketed, ..self }
-    }
-
     /// Outlines these columns as a quorum.
     pub fn quorum(self, columns: impl IntoIterator<Item = u16>, is_complete: bool) -> Row {
         Row { quorum: columns.into_iter().collect(), is_quorum_pending: !is_complete, ..self }

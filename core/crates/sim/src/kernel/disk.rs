@@ -165,7 +165,8 @@ impl Kernel {
         let span_us = between(draw(self.seed, Purpose::Sync, &key), range.low, range.high);
         let session = node.disk.session;
         let slow = node.disk.fault(|fault| matches!(fault, DiskFault::Slow(_)));
-        let slow_us = slow.map_or_default(|fault| if let DiskFault::Slow(us) = fault { us } else { 0 });
+        let slow_us =
+            slow.map_or_default(|fault| if let DiskFault::Slow(us) = fault { us } else { 0 });
         let span_us = span_us + slow_us;
         let disk = &mut self.node_mut(id).disk;
         disk.syncing = Some(upto);

@@ -126,7 +126,8 @@ impl Flights {
 
     /// Estimates the heap bytes that it owns and does not share with a `later` state.
     pub fn heap_size(&self, later: &Flights) -> usize {
-        let lanes = self.lanes.as_ref().map_or_default(|lanes| lanes.heap_size(later.lanes.as_deref()));
+        let lanes =
+            self.lanes.as_ref().map_or_default(|lanes| lanes.heap_size(later.lanes.as_deref()));
         self.slots.weight(Some(&later.slots), |_| 0) + lanes
     }
 }

@@ -193,9 +193,7 @@ fn with_line(text: &str, added: &str) -> String {
 /// `start` must end at the end of a word, so that `at 1s crash n1` spares `at 1s crash n10`.
 fn is_removed(source: &str, kind: &Kind, start: &str) -> bool {
     let words = source.split_whitespace().collect::<Vec<_>>().join(" ");
-    let is_in_word = |rest: &str| {
-        rest.trim_prefix(['-', '_']).starts_with(char::is_alphanumeric)
-    };
+    let is_in_word = |rest: &str| rest.trim_prefix(['-', '_']).starts_with(char::is_alphanumeric);
     let is_removable =
         matches!(kind, Kind::At { .. } | Kind::When { .. } | Kind::Fate { .. } | Kind::Design(_));
     is_removable && words.strip_prefix(start).is_some_and(|rest| !is_in_word(rest))

@@ -71,7 +71,8 @@ impl RunNote {
 
 impl Display for RunNote {
     fn fmt(&self, f: &mut Formatter) -> fmt::Result {
-        let word = RUN_WORDS.iter().find(|(_, runs, _)| *runs == self.runs).map_or_default(|it| it.0);
+        let word =
+            RUN_WORDS.iter().find(|(_, runs, _)| *runs == self.runs).map_or_default(|it| it.0);
         write!(f, "run: {word}")?;
         self.pins.iter().try_for_each(|pin| write!(f, " {pin:0PIN_DIGITS$x}"))
     }

@@ -5,6 +5,9 @@ use crate::draw::mix;
 use alloc::sync::Arc;
 use core::fmt::{self, Display};
 
+/// The first character of the two private-use planes. In a design, a key's prefix is one of them.
+const PRIVATE_USE: u32 = 0xf_0000;
+
 /// A name that stands for one node or for several.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
@@ -72,8 +75,6 @@ impl Name {
 /// The node's key.
 impl From<&NodeName> for Name {
     fn from(name: &NodeName) -> Name {
-        /// The first character of the two private-use planes, which hold 17 bits.
-        const PRIVATE_USE: u32 = 0xf_0000;
         match name {
             NodeName::Numbered(name) => *name,
             NodeName::Every(prefix) => Name { prefix: *prefix, number: 0 },
@@ -105,7 +106,7 @@ impl Display for NodeName {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         match self {
             NodeName::Numbered(Name { prefix, number }) => {
-                debug_assert!(prefix.is_ascii(), "TEMPORARY: a key is shown");
+                debug_assert!(u32::from(*prefix) < PRIVATE_USE, "a key in a design is not a name");
                 write!(f, "{prefix}{number}")
             }
             NodeName::Every(prefix) => write!(f, "{prefix}*"),

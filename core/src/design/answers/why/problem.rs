@@ -411,8 +411,9 @@ impl Target {
     /// How much of the way to its limit another run has come, in percent.
     fn relief(&self, seen: &Observation) -> u64 {
         let [before, limit] = [self.observed, self.limit].map(|it| self.badness(it));
-        let gain =
-            self.judged_value(seen).map_or_default(|value| before.saturating_sub(self.badness(value)));
+        let gain = self
+            .judged_value(seen)
+            .map_or_default(|value| before.saturating_sub(self.badness(value)));
         (gain.saturating_mul(100) / before.saturating_sub(limit).max(1)).min(100)
     }
 

@@ -162,9 +162,11 @@ impl State {
     fn meets(&self, condition: &Condition) -> bool {
         match condition {
             Condition::Revision(key, is) => {
-                self.entries.get(key).map_or(0, |it| it.revision) == *is
+                self.entries.get(key).map_or_default(|it| it.revision) == *is
             }
-            Condition::Version(key, is) => self.entries.get(key).map_or(0, |it| it.version) == *is,
+            Condition::Version(key, is) => {
+                self.entries.get(key).map_or_default(|it| it.version) == *is
+            }
         }
     }
 

@@ -103,7 +103,7 @@ fn check_batch(
     if let Some(expected) = batch.from.or(next) {
         follows(expected, first, names);
     }
-    for pair in batch.messages.windows(2) {
-        follows(pair[0].0.saturating_add(1), pair[1].0, WITHIN_POLL);
+    for [one, next] in batch.messages.array_windows() {
+        follows(one.0.saturating_add(1), next.0, WITHIN_POLL);
     }
 }

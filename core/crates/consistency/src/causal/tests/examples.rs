@@ -1,9 +1,9 @@
 //! The histories with which Bouajjani et al. 2017 separate the models, and other small examples.
 
-use core::assert_matches;
 use super::super::{Action, Convergence, History, Model, Op, Pattern, Verdict, check, converged};
 use alloc::string::ToString;
 use alloc::vec::Vec;
+use core::assert_matches;
 
 /// Parses one line per process: `wx1` writes 1 to x, `rx1` reads 1, and `rx0` reads the initial
 /// value.

@@ -1,9 +1,9 @@
 //! Small histories whose verdicts can be checked by inspection.
 
-use core::assert_matches;
 use super::super::*;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::assert_matches;
 
 /// (process, call time, return time, input, output). An open operation has no output.
 type Row<I, O> = (u64, u64, u64, I, Option<O>);

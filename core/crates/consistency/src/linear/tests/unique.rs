@@ -1,12 +1,12 @@
 //! Checks that, on histories with unique values, the fast path reports exactly what the search
 //! does.
 
-use core::assert_matches;
 use super::super::*;
 use super::objects::Random;
 use crate::test_seeds::random_seeds;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::assert_matches;
 
 /// Wraps a specification and disables its fast paths, so that it is always searched.
 #[derive(Clone)]

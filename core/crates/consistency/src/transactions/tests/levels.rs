@@ -108,7 +108,8 @@ fn adya(committed: &[&Transaction], model: Model) -> bool {
 /// The dependencies on one key under this version order, or `None` if a read saw no installed
 /// version.
 fn dependencies(committed: &[&Transaction], key: u32, order: &[usize]) -> Option<Vec<Edge>> {
-    let mut edges: Vec<Edge> = order.array_windows().map(|&[one, next]| (one, next, Kind::Ww)).collect();
+    let mut edges: Vec<Edge> =
+        order.array_windows().map(|&[one, next]| (one, next, Kind::Ww)).collect();
     for (reader, transaction) in committed.iter().enumerate() {
         for (_, value) in reads(transaction).0.iter().filter(|(read, _)| *read == key) {
             let mut next = 0;

@@ -1,13 +1,13 @@
 //! Long histories from stores that implement their isolation level correctly. The search must never
 //! refute them, and should nearly always find a version order within its budget.
 
-use core::assert_matches;
 use super::super::{History, Model, Op, Outcome, Transaction};
 use super::check;
 use super::random::Draws;
 use crate::draw::mix;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
+use core::assert_matches;
 
 /// A history from a multi-version store of registers in which the first committer wins. Under the
 /// weaker models, a snapshot can be a few hundred transactions old.

@@ -206,7 +206,8 @@ fn arrows(view: &View, shows_versions: bool) -> Vec<Connector> {
             it.endpoints.servers.has(id.index())
                 && (it.is_panicking || !it.backends[id.index()].is_ejected)
         });
-        let chip = Chip::outlined("").colour(server(view, id).map_or_default(|it| it.version.into()));
+        let chip =
+            Chip::outlined("").colour(server(view, id).map_or_default(|it| it.version.into()));
         let to = if shows_versions { PartName::from(id) } else { queue_name(view, id).into() };
         let mut arrow = stream("balancers", to, chip, if is_used { rate } else { 0 }, usual);
         if is_used && shows_versions {

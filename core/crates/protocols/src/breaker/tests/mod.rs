@@ -2,7 +2,6 @@
 
 mod picture;
 
-use core::assert_matches;
 use super::declare::{Invariant, Rule};
 use super::{CircuitBreaker, Node};
 use crate::common::traffic::service::testing::run_until;
@@ -10,6 +9,7 @@ use crate::kit::*;
 use crate::testing::play_unjudged;
 use crate::testing::{assert_within_percent, field, play, process, random_runs_find};
 use alloc::format;
+use core::assert_matches;
 
 /// The share of checkouts that a bulkhead of 10 places refuses at an offered load of 8.
 fn refused_share(seconds: u64) -> f64 {

@@ -2,11 +2,11 @@
 
 mod picture;
 
-use core::assert_matches;
 use crate::testing::{field, play, violated};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::assert_matches;
 use happens_before::explore::exhaust::{Bounds, Outcome, begin};
 use happens_before::run::Run;
 

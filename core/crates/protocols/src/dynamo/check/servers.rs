@@ -158,7 +158,8 @@ impl Invariants {
         let before = self.servers[node.index()].objects.insert(key.clone(), object.clone());
         let Some(before) = before else { return false };
         self.examined.note(Invariant::Monotonic.index());
-        let stamp_us = |of: &Object| of.versions().next().map_or_default(|version| version.stamp_us);
+        let stamp_us =
+            |of: &Object| of.versions().next().map_or_default(|version| version.stamp_us);
         let back = config.last_write_wins && stamp_us(object) < stamp_us(&before);
         if !object.context().descends(&before.context()) || back {
             let (who, was, is) = (server_name(node), before.short(), object.short());

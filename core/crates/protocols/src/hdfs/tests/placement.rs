@@ -1,7 +1,7 @@
 //! Where replicas go, and how often a failure then loses data.
 
-use core::assert_matches;
 use super::*;
+use core::assert_matches;
 
 /// 50 blocks on 3 racks of 3 machines.
 fn fifty_blocks(bug: &str, seed: u64, lines: &str) -> Run {

@@ -247,7 +247,8 @@ impl Coordinator {
 
     fn send_assignment(&mut self, consumer: NodeId) {
         let owned = self.assignment.iter().filter(|(_, owner)| *owner == consumer);
-        let offset = |log| self.offsets.iter().find(|it| it.log == log).map_or_default(|it| it.offset);
+        let offset =
+            |log| self.offsets.iter().find(|it| it.log == log).map_or_default(|it| it.offset);
         let assigned = Api::Assigned {
             generation: self.generation,
             offsets: owned.map(|(log, _)| (*log, offset(*log))).collect(),

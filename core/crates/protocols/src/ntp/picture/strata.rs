@@ -80,7 +80,8 @@ fn link(view: &View, server: NodeId, id: NodeId) -> Connector {
 
 pub(super) fn figure(view: &View) -> Figure {
     let config = view.config();
-    let extent_us = |id| error_us(view, id).abs().max(root(view, id).map_or_default(Root::distance_us));
+    let extent_us =
+        |id| error_us(view, id).abs().max(root(view, id).map_or_default(Root::distance_us));
     let scale_us = view.servers().map(extent_us).max().unwrap_or(0).unsigned_abs().max(1);
     let stratum = |stratum| {
         let nodes = view.servers().filter(|&id| config.stratum_of(id) == stratum);

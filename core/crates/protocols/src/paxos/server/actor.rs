@@ -43,14 +43,13 @@ impl Actor<Node> for Server {
             None => "none".to_string(),
         };
         let chosen = self.chosen.as_ref().map(|(_, value)| &*value.text);
-        let mut shown =
-            Inspection::showing(chosen.map_or_default(|it| format!("chosen: {it}")))
-                .field("state", state.row().name)
-                .field("promised", self.promised.0)
-                .field("accepted", accepted)
-                .field("chosen", chosen.unwrap_or("unknown"))
-                .field("tried", self.tried.0)
-                .field("waiting", self.waiting.len());
+        let mut shown = Inspection::showing(chosen.map_or_default(|it| format!("chosen: {it}")))
+            .field("state", state.row().name)
+            .field("promised", self.promised.0)
+            .field("accepted", accepted)
+            .field("chosen", chosen.unwrap_or("unknown"))
+            .field("tried", self.tried.0)
+            .field("waiting", self.waiting.len());
         if let Some(ballot) = ballot {
             shown = shown.field("ballot", ballot.0);
         }

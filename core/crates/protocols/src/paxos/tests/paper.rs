@@ -1,7 +1,6 @@
 //! Tests of a single server without I/O. The test plays its disk, its timers and all other nodes,
 //! and follows the rules in the paper.
 
-use core::assert_matches;
 use crate::kit::client::RetryPolicy;
 use crate::paxos::{
     Attempt, Ballot, Config, Context, Message, Node, Propose, Record, Rules, Server, Timer, Value,
@@ -9,6 +8,7 @@ use crate::paxos::{
 use crate::process::{Effect, EffectOf, NodeId, RequestId, Stored, WriteId};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use core::assert_matches;
 use happens_before::host::Host;
 
 const N1: NodeId = NodeId(0);

@@ -68,7 +68,8 @@ fn the_timeout_doubles_while_view_changes_fail() {
     };
     let times_us: Vec<u64> =
         run.events().iter().filter(is_view_change).map(|it| it.time_us).collect();
-    let waits: Vec<u64> = times_us.array_windows().map(|&[one, next]| (next - one) / ms(100)).collect();
+    let waits: Vec<u64> =
+        times_us.array_windows().map(|&[one, next]| (next - one) / ms(100)).collect();
     assert_eq!(waits, [4, 8]);
     assert_eq!([field(&run, "n10", "view"), field(&run, "n10", "x")], ["4", "1"]);
 }

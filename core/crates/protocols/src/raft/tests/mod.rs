@@ -12,10 +12,10 @@ mod schedules;
 mod snapshots;
 mod stories;
 
-use core::assert_matches;
 use super::*;
 use crate::kit::client::ClientReply;
 use crate::process::{Effect, EffectOf, Wire, WriteId};
+use core::assert_matches;
 use happens_before::host::Host;
 
 const N1: NodeId = NodeId(0);

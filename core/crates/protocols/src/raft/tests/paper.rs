@@ -1,8 +1,8 @@
 //! Table-driven tests of a single server, based on the paper and on etcd's tests of it.
 
-use core::assert_matches;
 use super::*;
 use crate::test_seeds::random_seeds;
+use core::assert_matches;
 
 // ---- §5.1 terms ----
 

@@ -1,8 +1,8 @@
 //! Tests of a single server under awkward schedules: crashes between write and sync, late,
 //! duplicated and lost messages, and retried commands.
 
-use core::assert_matches;
 use super::*;
+use core::assert_matches;
 
 // ---- messages that wait for the disk ----
 

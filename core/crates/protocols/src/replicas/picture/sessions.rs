@@ -42,7 +42,8 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
                 Some(_) => (format!("{rest} = {answer}"), "read from"),
                 None => (format!("no {rest}"), "read from"),
             };
-            let chip = Chip::outlined(text).colour(version.map_or_default(|it| colour(it.position)));
+            let chip =
+                Chip::outlined(text).colour(version.map_or_default(|it| colour(it.position)));
             let name = view.name(by);
             (chip, format!("{words} {name}"), (verb != "put").then_some(name))
         }
@@ -118,7 +119,9 @@ pub(super) fn history(view: &View, past: &Past) -> Lanes {
     let mut history = Lanes::history(view, |operation| {
         let own = outcomes.iter().filter(|(id, _)| *id == operation.id.client);
         let mut points = own.flat_map(|(_, points)| points);
-        points.find(|it| Some(it.time_us) == operation.returned_us).map_or_default(|it| it.dot.colour)
+        points
+            .find(|it| Some(it.time_us) == operation.returned_us)
+            .map_or_default(|it| it.dot.colour)
     });
     for (lane, (_, points)) in history.lanes.iter_mut().zip(&outcomes) {
         for refusal in points.iter().filter(|point| point.labels[0].text == REFUSED) {

@@ -2,7 +2,6 @@
 
 mod picture;
 
-use core::assert_matches;
 use super::declare::{Invariant, Rule};
 use super::{Node, Retries};
 use crate::common::traffic::service::testing::run_until;
@@ -11,6 +10,7 @@ use crate::test_seeds::{fixed_seeds, random_seeds};
 use crate::testing::play_unjudged;
 use crate::testing::{assert_within_percent, field, play, process, random_runs_find, violated};
 use alloc::format;
+use core::assert_matches;
 
 /// Brooker's simulator gives these mean writes and milliseconds for 100 writers.
 const BROOKER: [(&str, f64, f64); 5] = [
@@ -100,7 +100,7 @@ fn recovery_holds_only_after_an_overload_has_ended() {
 
 #[test]
 fn runs_that_demand_progress_end_their_own_faults_first() {
-    use happens_before::explore::{CrossChecks, liveness_test, judge_run, random_run};
+    use happens_before::explore::{CrossChecks, judge_run, liveness_test, random_run};
     // Seed 22 sets an error rate of 100%.
     for seed in random_seeds(22..28) {
         let text = liveness_test(random_run("retries", seed, &[])).to_string();

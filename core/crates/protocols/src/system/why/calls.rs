@@ -220,8 +220,7 @@ fn timeout(survey: &Survey, link: &LinkPlan, share: String) -> Explanation {
         }
         _ => format!("Calls from {from} time out before {to} answers"),
     };
-    let own =
-        p99_us.map_or_default(|us| format!(", and the p99 of {to} is {}", rounded(us)));
+    let own = p99_us.map_or_default(|us| format!(", and the p99 of {to} is {}", rounded(us)));
     Explanation::new(
         link,
         cause,

@@ -102,7 +102,9 @@ pub fn fallbacks(survey: &Survey, tier: Tier) -> impl Iterator<Item = (PartId, T
             let link = |is_replica| survey.plan.link(handler.part, step.target?, is_replica);
             Some(survey.callee(&survey.plan.links[link(step.is_replica).or_else(|| link(false))?]))
         };
-        for [one, next] in handler.stages.iter().flat_map(|stage| stage.alternatives.array_windows()) {
+        for [one, next] in
+            handler.stages.iter().flat_map(|stage| stage.alternatives.array_windows())
+        {
             if one.iter().any(|step| callee(step) == Some(tier)) {
                 found.extend(next.iter().filter_map(callee).map(|it| (handler.part, it)));
             }

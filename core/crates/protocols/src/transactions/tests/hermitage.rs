@@ -113,8 +113,7 @@ fn row(settings: &str, published: &str) {
             let is_named = statements(&run).iter().any(|it| formal_name(it) == Some(*name));
             assert!(is_named || !differences.is_empty(), "{name}: {:?}", statements(&run));
             for violation in run.violations().iter().filter(|_| !settings.contains("bug")) {
-                let is_broken =
-                    promises(run.parsed(), run.declaration(), violation.check.into());
+                let is_broken = promises(run.parsed(), run.declaration(), violation.check.into());
                 assert!(!is_broken, "{}: {:?}", violation.statement, answers(&run));
             }
             if differences.is_empty() { '-' } else { '+' }

@@ -1,6 +1,5 @@
 //! Values from ZooKeeper's own tests and the paper, and runs in which each check fails.
 
-use core::assert_matches;
 use super::database::{Change, Database, Txn};
 use super::log::{Log, Record, Transfer};
 use super::{Message, Zab, Zxid};
@@ -10,6 +9,7 @@ use crate::test_seeds::random_seeds;
 use crate::testing::play_unjudged;
 use crate::testing::{Witness, field, play, violated, world};
 use alloc::{format, vec};
+use core::assert_matches;
 use happens_before::run::Run;
 
 const REQUEST: RequestId = RequestId { client: NodeId(3), number: 1 };

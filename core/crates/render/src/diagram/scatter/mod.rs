@@ -77,7 +77,9 @@ pub(super) fn draw(ink: &mut Ink, scatter: &Scatter, now_us: u64, area: Area) {
     }
     // The remaining labels, and a figure's notes, keep clear of the lines.
     for line in &scatter.lines {
-        for &[(x, y), (next_x, next_y)] in last(&corners(line, &axes, now_us), CORNERS_AVOIDED).array_windows() {
+        for &[(x, y), (next_x, next_y)] in
+            last(&corners(line, &axes, now_us), CORNERS_AVOIDED).array_windows()
+        {
             ink.taken.push([x.min(next_x), next_y - 1.0, x.max(next_x) + 1.0, y]);
         }
     }

@@ -25,10 +25,7 @@ mod element;
 mod part;
 mod ready_made;
 
-#[doc(hidden)]
-pub use annotations::{Bracket, EndedMessage, PartName};
-pub use annotations::{Connector, Note};
-#[doc(hidden)]
+pub use annotations::{Bracket, Connector, EndedMessage, Note, PartName};
 pub use element::{Direction, Element, ElementKind, Scale, Side};
 pub use part::Part;
 

@@ -1,8 +1,8 @@
-use core::assert_matches;
 use super::*;
 use crate::check::causal::{self as batch, Action, Model};
 use crate::draw::Purpose;
 use crate::test_seeds::random_seeds;
+use core::assert_matches;
 
 /// A history whose writes are named by their clients and numbers.
 #[derive(Default)]

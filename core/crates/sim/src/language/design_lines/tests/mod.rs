@@ -145,7 +145,8 @@ fn every_setting_reads_back_at_both_ends_of_its_range() {
         for value in <[u64; 2]>::from(setting.range()) {
             let set = format!("set x {} {}", setting.word(), setting.text(value));
             let lines = [format!("part x {}", kind.word()), set];
-            let kinds = lines.map(|line| crate::language::cursor::Dialect::Design.kind_of(&line).expect(&line));
+            let kinds = lines
+                .map(|line| crate::language::cursor::Dialect::Design.kind_of(&line).expect(&line));
             assert_eq!(super::design_of(kinds.iter()).parts[0].settings.get(*setting), Some(value));
         }
     }
