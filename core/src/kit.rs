@@ -239,10 +239,10 @@ pub use happens_before_protocols::kit::{
     Past, Plot, Process, Protocol, Question, Queues, Reason, Registered, Remains, RequestId,
     RetryPolicy, Rng, Rules, Scale, Scatter, Services, Setup, Situation, Stored, Symbol, Table,
     Text, TraceEvent, UnitRequest, Violation, Waterfall, WhyNot, Wire, WorldView, WriteId, bug,
-    checks, choice, choices, client_timeout, client_tries, command, commands, config, count,
-    duration, duration_range, event, events, figure, first_server, hooks, invariant, live_commands,
-    message, message_kinds, messages, ms, nodes, operation, operations, replay, rules, secs, state,
-    states, stock_client, switch,
+    checks, choice, choices, client, client_timeout, client_tries, command, commands, config,
+    count, duration, duration_range, event, events, figure, first_server, hooks, invariant,
+    live_commands, message, message_kinds, messages, ms, nodes, operation, operations, replay,
+    rules, secs, state, states, stock_client, switch,
 };
 
 // The rest serves the built-in protocols and the macros.

@@ -17,12 +17,10 @@ pub use config::{
     FirstServers, Setting, Settings, choice, client_timeout, client_tries, count, duration,
     duration_range, ms, secs, switch,
 };
-pub use helpers::{Emit, Fields, exponential, send_all, server_name};
-pub use helpers::{EventBuilder, replay};
+pub use helpers::{Emit, EventBuilder, Fields, exponential, replay, send_all, server_name};
 pub use rules::{Rules, bug};
 pub use services::Services;
-pub use table::Synchrony;
-pub use table::{Declared, command, invariant, operation, state};
+pub use table::{Declared, Synchrony, command, invariant, operation, state};
 pub use unit::{Done, NoMachine, UnitRequest};
 
 #[doc(hidden)]
@@ -40,13 +38,10 @@ pub use crate::check::{
 };
 pub use crate::chunks::Chunked;
 pub use crate::declare::{
-    AdminCommand, Bug, CommandArgument, Conditional, EventKind, FaultModel, Given,
-    KEY_VALUE_OPERATIONS, LOG_CELLS, LOST_DISKS, MessageKind, Promise, REGISTER_CELLS,
-    REGISTER_OPERATIONS, StateKind, UntoleratedFault, untolerated,
-};
-pub use crate::declare::{
-    Argument, CheckInfo, Declaration, Family, Field, Mode, Names, NodeKind, Operation, Parameter,
-    Scale, Symbol, event, message,
+    AdminCommand, Argument, Bug, CheckInfo, CommandArgument, Conditional, Declaration, EventKind,
+    Family, FaultModel, Field, Given, KEY_VALUE_OPERATIONS, LOG_CELLS, LOST_DISKS, MessageKind,
+    Mode, Names, NodeKind, Operation, Parameter, Promise, REGISTER_CELLS, REGISTER_OPERATIONS,
+    Scale, StateKind, Symbol, UntoleratedFault, event, message, untolerated,
 };
 pub use crate::language::Draft;
 pub use crate::language::OperationCall;
@@ -58,21 +53,17 @@ pub use crate::process::{
 pub use crate::quorum::majority;
 pub use crate::rng::Rng;
 pub use crate::view::{Cell, Safety, Votes};
-pub use crate::world::{Cause, Explored, Prerequisite, TraceEventKind};
 pub use crate::world::{
-    HangingDisk, Kernel, Protocol, Question, Reason, Registered, Setup, Situation, TraceEvent,
-    WhyNot, WorldView,
+    Cause, Explored, HangingDisk, Kernel, Prerequisite, Protocol, Question, Reason, Registered,
+    Setup, Situation, TraceEvent, TraceEventKind, WhyNot, WorldView,
 };
+pub use happens_before_sim::diagram::figure;
 pub use happens_before_sim::diagram::{
-    Arrangement, Bars, Chip, Diagram, Gauge, Graph, History, KeyRing, Lanes, Look, Past, Plot,
-    Queues, RequestTrace, Scatter, Table, Waterfall,
+    Arrangement, Bar, Bars, Chip, Diagram, Fill, Gauge, Graph, History, KeyRing, Lane, Lanes, Look,
+    Past, Plot, Point, Queue, Queues, RequestTrace, Row, Scatter, ScatterBand, ScatterDot, Span,
+    Table, Waterfall, duration_text, offset_text,
 };
-pub use happens_before_sim::diagram::{
-    Bar, Fill, Lane, Point, Queue, Row, ScatterBand, ScatterDot, Span, duration_text, figure,
-    offset_text,
-};
-pub use happens_before_sim::measure::Measure;
-pub use happens_before_sim::measure::{Meter, Observation};
+pub use happens_before_sim::measure::{Measure, Meter, Observation};
 
 // What a `no_std` crate would otherwise import in every file.
 #[doc(no_inline)]

@@ -147,7 +147,7 @@ impl Random {
                 node: self.node(),
                 field: self.pick(&["term", "log", "role"]).to_string(),
                 value: FieldValue::Is(Literal::parse(
-                    *self.pick(&["2", "1 1 2", "leader", "-", "at large", "1 | 2"]),
+                    self.pick::<&str>(&["2", "1 1 2", "leader", "-", "at large", "1 | 2"]),
                 )),
             },
         }
