@@ -11,9 +11,9 @@ import { run, runNode, runStages } from "./lib/stages.mjs";
 
 const TOOLS = "docs/.vitepress";
 const OUT = "dist/docs";
-/** Crates whose documentation is part of the site, with the names of their folders. */
+/** The crates for users, with the names of their folders. That for tokio needs Linux. */
 const CRATES = Object.fromEntries(
-  ["", "-primitives", "-consistency", "-directives", "-sim", "-render", "-protocols", "-test"]
+  ["", "-test", ...(process.platform === "linux" ? ["-tokio"] : [])]
     .map((suffix) => `happens-before${suffix}`)
     .map((name) => [name, name.replaceAll("-", "_")]),
 );
@@ -35,6 +35,8 @@ async function javascript() {
 /** What `cargo doc` makes of the crates that others use. */
 function rust() {
   const crates = Object.keys(CRATES).flatMap((name) => ["--package", name]);
+  // rustdoc would link to any other crate that it finds there.
+  rmSync("target/doc", { recursive: true, force: true });
   run("cargo", ["doc", "--no-deps", ...crates]);
   const out = join(OUT, "api/rust");
   rmSync(out, { recursive: true, force: true });

@@ -29,7 +29,7 @@ function referencePage(href) {
 function rustPage(href) {
   const source = /^(?:\.\.\/)+core\/crates\/primitives\/src\/(\w+)(?:\/mod)?\.rs$/;
   const name = source.exec(href)?.[1];
-  return name && `${BASE}api/rust/happens_before_primitives/${name}/index.html`;
+  return name && `${BASE}api/rust/happens_before/${name}/index.html`;
 }
 
 /** A link to a numbered heading, whose anchor gets an underscore in VitePress but not on the code host. */

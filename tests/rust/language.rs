@@ -144,7 +144,7 @@ fn any_parameter_may_differ_on_one_node() {
     for (seed, declaration) in seeds.zip(DECLARATIONS).filter(|(_, it)| !it.runs_designs()) {
         let mut scenario = random_run(declaration.name, seed, &[]);
         let is_header = |kind: &Kind| match kind {
-            Kind::Set { name, .. } => !name.contains(' '),
+            Kind::Set { node, .. } => node.is_none(),
             _ => !matches!(kind, Kind::At { .. } | Kind::End(_)),
         };
         scenario.statements.retain(|statement| is_header(&statement.kind));

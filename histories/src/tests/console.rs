@@ -95,7 +95,7 @@ fn what_a_client_printed_is_skipped() {
 fn a_progress_bar_hides_no_operation() {
     let text = log(&STALE[..3]) + "Reading 5%\rReading 100%\r" + &log(&STALE[3..]);
     let report = judged(&crate::decode(text.into_bytes()).unwrap()).unwrap();
-    assert_eq!(report.first_unexplained, Some(4));
+    assert_eq!(report.first_unexplained, Some(6), "each carriage return ends a line");
 }
 
 #[test]

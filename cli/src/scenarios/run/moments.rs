@@ -1,4 +1,4 @@
-//! The released form of the key `story` in the JSON of `run`: actions, roles, client replies,
+//! The key `story` in the JSON of `run`: actions, roles, client replies,
 //! membership changes, exits, violations and captions. The text has [the page's story](super::story).
 
 use happens_before::declare::Family;

@@ -142,7 +142,8 @@ impl Random {
             2 => Property::NoLeader,
             3 => Property::Committed(self.below(1_000) as u64),
             4 => Property::Progress,
-            5 => Property::Answered(self.below(1_000) as u64),
+            // In a goal, `answered 0` is read as no property at all.
+            5 => Property::Answered(1 + self.below(1_000) as u64),
             _ => Property::Field {
                 node: self.node(),
                 field: self.pick(&["term", "log", "role"]).to_string(),
