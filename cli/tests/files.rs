@@ -85,15 +85,23 @@ fn updated_tables_have_the_encoding_and_the_line_endings_of_their_page() {
 }
 
 #[test]
+fn no_line_ending_or_mark_hides_a_failing_block() {
+    let block = "```happens-before\nprotocol raft\nend 1s\nexpect answered 5\n```\n";
+    for rest in [block.into(), block.replace('\n', "\r"), format!("\u{feff}{block}")] {
+        let place = folder("joined", &[("a.md", &format!("# Title\n{rest}"))]);
+        assert_says(&call_in(&place, "test @a.md"), VIOLATED, "expect answered 5");
+    }
+}
+
+#[test]
 fn a_file_that_cannot_be_decoded_is_refused_and_left_alone() {
     let place = folder("undecodable", &[("a.hb", "")]);
-    let (utf8, endings) = ("save the file as UTF-8", "save the file with LF or CRLF");
+    let utf8 = "as UTF-8";
     for (bytes, cause, cure) in [
         (&b"protocol  raft\n# Gr\xf6\xdfe\n"[..], "a.hb: line 2: this is not valid UTF-8", utf8),
         (b"\xff\xfe#\0\n\0\x00\xd8a\0", "a.hb: line 2: this is not valid UTF-16", utf8),
-        (b"\xff\xfe\0\0#\0\0\0", "a.hb: line 1: this has NUL characters", utf8),
+        (b"\xff\xfe\0\0#\0\0\0", "a.hb: line 1: the file has NUL characters", utf8),
         (b"#\0a\0\n\0", "UTF-16 without a byte order mark", utf8),
-        (b"protocol  raft\r# digest:\r", "carriage return without a line feed", endings),
     ] {
         fs::write(place.join("a.hb"), bytes).expect("a file");
         for line in ["fmt --write @a.hb", "test --update @a.hb"] {

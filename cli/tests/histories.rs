@@ -76,15 +76,10 @@ fn only_a_file_named_gz_is_decompressed() {
 fn a_history_that_cannot_be_decoded_gets_no_verdict() {
     let unmarked: Vec<u8> = STALE.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let code_page = [STALE.as_bytes(), b"{:process 2 :type :invoke :f :write :value \"\xe9\"}"];
-    let files: [(&str, &[u8]); 3] = [
-        ("unmarked", &unmarked),
-        ("code-page", &code_page.concat()),
-        ("cr", b"0\t:invoke\t:read\tnil\t\r0\t:ok\t:read\t7\r"),
-    ];
+    let files: [(&str, &[u8]); 2] = [("unmarked", &unmarked), ("code-page", &code_page.concat())];
     let place = folder("undecodable", &files);
-    expect(&place, "check unmarked", 3, "without a byte order mark; save the file as UTF-8");
+    expect(&place, "check unmarked", 3, "without a byte order mark; save it as UTF-8");
     expect(&place, "check code-page", 3, "code-page: line 5: this is not valid UTF-8; save");
-    expect(&place, "check cr", 3, "save the file with LF or CRLF line endings");
 }
 
 #[test]

@@ -9,8 +9,8 @@ const LINE_MAX: usize = 2_000;
 /// Decodes a file as UTF-8, or as UTF-16 if its byte order mark says so, and drops the mark.
 ///
 /// # Errors
-/// Fails if the bytes are not such a text, or if its lines end in neither LF nor CRLF. No character
-/// is ever replaced, because that could make two different values equal.
+/// Fails if the bytes are not such a text. No character is ever replaced,
+/// because that could make two different values equal.
 pub fn decode(bytes: Vec<u8>) -> Result<String, Unreadable> {
     let (text, encoding, has_errors) = encoding_rs::UTF_8.decode(&bytes);
     let refuse = |at: usize, reason: &str| {
@@ -23,15 +23,9 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, Unreadable> {
     }
     // Such a file is valid UTF-8, but a reader that skips unknown lines would miss its records.
     if let Some(at) = text.find('\0') {
-        let reason = "this has NUL characters, like UTF-16 without a byte order mark; save the \
-                      file as UTF-8 without them, or unpack it if it is an archive";
+        let reason = "the file has NUL characters, like UTF-16 without a byte order mark; save \
+                      it as UTF-8 without them, or unpack it if it is an archive";
         return refuse(at, reason);
-    }
-    // Only the first line counts, because a progress bar leaves carriage returns within a log.
-    if text.trim_start().lines().next().is_some_and(|line| line.trim_end().contains('\r')) {
-        let reason = "a line ends in a carriage return without a line feed; save the file with LF \
-                      or CRLF line endings";
-        return refuse(0, reason);
     }
     Ok(text.into_owned())
 }

@@ -43,7 +43,7 @@ impl Limit {
 
 /// The decoded content of a file, and what is needed to write it back.
 pub struct TextFile {
-    /// The content without a byte order mark, with its line endings as they are in the file.
+    /// The content without a byte order mark, in which each line ends in LF or CRLF.
     pub content: String,
     pub path: PathBuf,
     /// The encoding that the file's byte order mark names, if it has one.
@@ -79,7 +79,9 @@ impl TextFile {
         };
         let mark = Encoding::for_bom(&bytes).map(|(encoding, _)| encoding);
         let content = decode(bytes).map_err(|wrong| io::Error::other(wrong.to_string()))?;
-        Ok(TextFile { content, path: path.to_path_buf(), mark })
+        // A carriage return alone ends a line too. Otherwise a page's tests could go unseen.
+        let lines: Vec<String> = content.split("\r\n").map(|it| it.replace('\r', "\n")).collect();
+        Ok(TextFile { content: lines.join("\r\n"), path: path.to_path_buf(), mark })
     }
 
     /// The ending of the first line.

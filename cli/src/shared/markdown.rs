@@ -190,6 +190,11 @@ fn as_commonmark(text: &str) -> String {
     let mut page = String::with_capacity(text.len());
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     for (index, &line) in lines.iter().enumerate() {
+        let line = line.strip_prefix('\u{feff}').map_or(line, |rest| {
+            // Joining files leaves a byte order mark here. Three spaces keep every offset.
+            page.push_str("   ");
+            rest
+        });
         let said = line.trim();
         if is_tag(said)
             && (leads_to_ours(said, &lines[index + 1..]) || has_markdown_attribute(said))
@@ -283,6 +288,7 @@ mod tests {
             (2, format!("a\n{BLOCK}b\n")),
             (1, BLOCK.replace("```", "~~~")),
             (1, BLOCK.replace('\n', "\r\n")),
+            (2, format!("# Joined\n\u{feff}{BLOCK}")),
             (1, within("- ", "  ")),
             (1, within("> 1. ", ">    ")),
             (2, format!("!!! note\n{}", within("    ", "    "))),

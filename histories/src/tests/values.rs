@@ -139,12 +139,11 @@ fn other_bytes_are_refused_with_the_line_the_cause_and_the_cure() {
     for (bytes, line, cause, cure) in [
         (&b"a\nb\r\n\"\xc4\xe3\""[..], 3, "not valid UTF-8", "save the file as UTF-8"),
         (b"\xff\xfea\0\n\0b", 2, "not valid UTF-16", "save the file as UTF-8"),
-        (b"a\0\n\0", 1, "UTF-16 without a byte order mark", "save the file as UTF-8"),
-        (b"\0a\0\n", 1, "UTF-16 without a byte order mark", "save the file as UTF-8"),
-        (b"a\nb\0\n\0", 2, "NUL characters", "save the file as UTF-8"),
-        (b"\xff\xfe\0\0a\0\0\0", 1, "NUL characters", "save the file as UTF-8"),
+        (b"a\0\n\0", 1, "UTF-16 without a byte order mark", "save it as UTF-8"),
+        (b"\0a\0\n", 1, "UTF-16 without a byte order mark", "save it as UTF-8"),
+        (b"a\nb\0\n\0", 2, "NUL characters", "save it as UTF-8"),
+        (b"\xff\xfe\0\0a\0\0\0", 1, "NUL characters", "save it as UTF-8"),
         (b"\x1f\x8b\x08", 1, "not valid UTF-8", "unpack it if it is compressed"),
-        (b"a\rb\r\n", 1, "carriage return without a line feed", "LF or CRLF"),
     ] {
         let wrong = decode(bytes.to_vec()).unwrap_err();
         assert_eq!(wrong.line, line, "{bytes:?}");
