@@ -29,7 +29,7 @@ impl NodeKind {
 }
 
 impl Declaration {
-    /// Whether its nodes run the scenario's program. See [`NodeKind::GUEST`].
+    /// Whether its nodes run the scenario's program. See `NodeKind::GUEST`.
     pub const fn has_guests(&self) -> bool {
         matches!(self.roles, [first, ..] if crate::declare::same(first.name, NodeKind::GUEST.name))
     }

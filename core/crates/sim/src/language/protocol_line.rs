@@ -181,6 +181,18 @@ mod tests {
     }
 
     #[test]
+    fn a_mode_can_set_a_number_or_a_duration() {
+        const NAMES: Names = Names::NONE.modes(&[
+            Mode::new("raft", "batch", "1", &["unbatched"]),
+            Mode::new("raft", "heartbeat", "5ms", &["eager"]),
+        ]);
+        let read = |text| parse(text, &[&Declaration { names: NAMES, ..RAFT }]).expect(text);
+        assert_eq!(read("protocol unbatched").parameter("batch"), Some(Value::Count(1)));
+        let heartbeat = Value::Duration(super::super::Range { low: 5_000, high: 5_000 });
+        assert_eq!(read("protocol eager").parameter("heartbeat"), Some(heartbeat));
+    }
+
+    #[test]
     fn a_shared_last_word_is_not_a_near_miss() {
         let dynamo =
             Declaration { name: "dynamo", names: Names::aliases(&["quorum-replication"]), ..RAFT };

@@ -4,6 +4,7 @@
 use super::protocol_line::{DEFAULT_NODES, ProtocolLine};
 use super::tree::*;
 use crate::declare::{Declaration, Given, Parameter, Unit};
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -150,8 +151,13 @@ impl Scenario {
 
     /// The value of a parameter, if the scenario sets it or names a mode that does.
     pub fn parameter(&self, wanted: &str) -> Option<Value> {
-        let implied = || self.protocol_line()?.1.mode.as_ref().filter(|it| it.parameter == wanted);
-        self.set_value(None, wanted).or_else(|| Some(Value::Word(implied()?.value.clone())))
+        self.set_value(None, wanted).or_else(|| {
+            let mode = self.protocol_line()?.1.mode.as_ref().filter(|it| it.parameter == wanted)?;
+            match super::parse::kind_of(&format!("set {wanted} {}", mode.value))? {
+                Kind::Set { value, .. } => Some(value),
+                _ => None,
+            }
+        })
     }
 
     /// The value of a parameter, if the scenario sets it for this node alone.
