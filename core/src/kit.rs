@@ -232,17 +232,18 @@
 #[doc(inline)]
 pub use happens_before_protocols::kit::{
     Actor, Bars, BootError, CheckInfo, Checker, Chip, Citation, Client, ClientProtocol,
-    ClientReply, Context, Declaration, Declared, Diagram, Disk, Done, Draft, Effect, EffectOf,
-    EventBuilder, Evidence, Examined, Family, Field, Finding, Findings, FirstServers, Gauge, Graph,
-    HangingDisk, History, Inspection, Judgement, Kernel, KeyRing, Lanes, Look, Machine, Meter,
-    Mode, Names, NoMachine, NodeId, NodeStatus, Observation, Operation, OperationCall, Parameter,
-    Past, Plot, Process, Protocol, Question, Queues, Reason, Registered, Remains, RequestId,
-    RetryPolicy, Rng, Rules, Scale, Scatter, Services, Setup, Situation, Stored, Symbol, Table,
-    Text, TraceEvent, UnitRequest, Violation, Waterfall, WhyNot, Wire, WorldView, WriteId, bug,
-    checks, choice, choices, client, client_timeout, client_tries, command, commands, config,
-    count, duration, duration_range, event, events, figure, first_server, hooks, invariant,
-    live_commands, message, message_kinds, messages, ms, nodes, operation, operations, replay,
-    rules, secs, state, states, stock_client, switch,
+    ClientReply, Context, Declaration, Declared, Diagram, Disk, DiskEvent, Done, Draft, Effect,
+    EffectOf, EventBuilder, Evidence, Examined, Family, Field, Fill, Finding, Findings,
+    FirstServers, Gauge, Graph, HangingDisk, History, Inspection, Judgement, Kernel, KeyRing,
+    Lanes, Look, Machine, Meter, Mode, Names, NoMachine, NodeId, NodeStatus, Observation,
+    Operation, OperationCall, Parameter, Past, Plot, Process, Protocol, Question, Queues, Reason,
+    Registered, Remains, RequestId, RetryPolicy, Rng, Role, Rules, Scale, Scatter, Services, Setup,
+    Situation, Stored, Symbol, Table, Text, TraceEvent, TraceEventKind, UnitRequest, Violation,
+    Waterfall, WhyNot, Wire, WorldView, WriteId, bug, checks, choice, choices, client,
+    client_timeout, client_tries, command, commands, config, count, duration, duration_range,
+    event, events, figure, first_server, hooks, invariant, live_commands, message, message_kinds,
+    messages, ms, nodes, operation, operations, replay, rules, secs, state, states, stock_client,
+    switch,
 };
 
 // The rest serves the built-in protocols and the macros.

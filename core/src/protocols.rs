@@ -3,6 +3,7 @@
 
 #[doc(hidden)]
 pub use crate::world::Registered;
+#[allow(unused_imports, reason = "a build may have no protocol")]
 #[doc(inline)]
 pub use happens_before_protocols::exported::*;
 #[doc(hidden)]

@@ -9,6 +9,8 @@ mod shiviz;
 mod spacetime;
 mod still;
 
+#[doc(inline)]
+pub use crate::picture::Theme;
 #[doc(hidden)]
 pub use block::{
     BlockError, block, block_among, block_scenario, block_scenario_among, options, share_fragment,

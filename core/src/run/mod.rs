@@ -82,7 +82,7 @@ mod tasks;
 mod tests;
 
 #[doc(inline)]
-pub use crate::diagram::{Causes, Stall};
+pub use crate::diagram::{CauseStep, Causes, Stall};
 #[doc(inline)]
 pub use crate::language::Diagnostic;
 #[doc(hidden)]

@@ -7,7 +7,8 @@
 //! (Hayashibara, Défago, Yared and Katayama, "The φ Accrual Failure Detector", 2004).
 //!
 //! ```
-//! use happens_before_primitives::detect::{PhiAccrual, Timeout};
+//! # use happens_before_primitives as happens_before;
+//! use happens_before::detect::{PhiAccrual, Timeout};
 //!
 //! let mut fixed = Timeout::new(300_000);
 //! fixed.heard(1_000_000);

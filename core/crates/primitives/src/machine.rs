@@ -63,7 +63,7 @@ pub trait Machine: Clone + Default + Eq + Hash + Debug + 'static {
 /// A state machine that Raft can replicate, because its state can be split into pieces for a
 /// snapshot. The methods with defaults only affect message sizes and how things are displayed.
 pub trait Replicated: Machine {
-    /// A command as it is stored in the log. Use `Self::Command`, or wrap it in [`HashedOnce`] if
+    /// A command as it is stored in the log. Use `Self::Command`, or wrap it in `HashedOnce` if
     /// rehashing it for every message and disk write costs more than an extra word per entry.
     type Logged: From<Self::Command> + Borrow<Self::Command> + Clone + Debug + Hash + Eq;
     /// The unit in which a snapshot is transferred, such as a key with its value.

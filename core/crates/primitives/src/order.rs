@@ -14,7 +14,8 @@ use core::cmp::Ordering;
 /// for large inputs and for code that runs at every step of a simulation.
 ///
 /// ```
-/// use happens_before_primitives::order::CompactSort;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::order::CompactSort;
 ///
 /// let mut votes = [("n3", 2), ("n1", 1), ("n2", 2)];
 /// votes.order_by_key(|&(_, term)| term);

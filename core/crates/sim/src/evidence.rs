@@ -212,9 +212,9 @@ impl Citation {
 ///
 /// ```
 /// # use happens_before_sim as happens_before;
-/// use happens_before::check::{Citation, Finding};
-/// use happens_before::process::NodeId;
-/// use happens_before::world::TraceEventKind;
+/// # use happens_before::check::{Citation, Finding};
+/// # use happens_before::process::NodeId;
+/// # use happens_before::world::TraceEventKind;
 ///
 /// let (node, key, value) = (NodeId(0), "cart", 12);
 /// let finding = Finding::new(0, node, format!("The value {value} of {key} is lost."))

@@ -290,7 +290,7 @@ impl TraceEvent {
 pub struct TraceEvent {
     /// When it happened, in virtual time.
     pub time_us: u64,
-    /// The event that caused it, or [`NONE`].
+    /// The event that caused it, or `NONE`.
     pub cause: EventId,
     /// The first argument. [`TraceEventKind`] gives its meaning for each kind.
     pub a: u32,
@@ -298,9 +298,9 @@ pub struct TraceEvent {
     pub b: u32,
     /// The third argument.
     pub c: u32,
-    /// The node at which it happened, or [`NO_NODE`].
+    /// The node at which it happened, or `NO_NODE`.
     pub node: NodeId,
-    /// The other node involved, or [`NO_NODE`].
+    /// The other node involved, or `NO_NODE`.
     pub peer: NodeId,
     /// Its kind.
     pub what: TraceEventKind,

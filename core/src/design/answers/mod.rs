@@ -2,7 +2,7 @@
 //! which single faults break it, how much load it takes, and how it compares with another.
 //!
 //! An [`Inquiry`] says which runs it needs, as ordinary scenarios, and makes a [`Report`] of their
-//! results. Its caller plays each run as a [`Trial`], on any number of threads or workers, and may
+//! results. Its caller plays each run as a `Trial`, on any number of threads or workers, and may
 //! stop at any time. A complete report does not depend on the order in which the runs finish.
 //!
 //! ```

@@ -27,7 +27,7 @@ impl Run {
         event.checked_sub(self.first_event()).unwrap_or(NONE)
     }
 
-    /// The ID of the event at a position of [`all_events`](Run::all_events). It keeps [`NONE`].
+    /// The ID of the event at a position of [`all_events`](Run::all_events). It keeps `NONE`.
     pub(in crate::run) fn id_at(&self, position: u32) -> EventId {
         position.saturating_add(self.first_event())
     }

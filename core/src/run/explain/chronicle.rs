@@ -62,7 +62,7 @@ impl Chronicle<'_> {
     }
 
     /// The border of an event's causal future, as one ID for each node. That node's events from
-    /// this ID on happened after the event or belong to its step. [`NONE`] means that none did.
+    /// this ID on happened after the event or belong to its step. `NONE` means that none did.
     pub fn future_border(&self, of: EventId) -> Vec<EventId> {
         let future = self.anchor(of).and_then(|of| self.stamps.future(of));
         future.map_or(vec![NONE; self.names.len()], |future| {

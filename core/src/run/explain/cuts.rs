@@ -59,10 +59,10 @@ impl Cut {
 
 impl Run {
     /// The snapshots' cuts up to the cursor, in the order in which they began. It is empty unless
-    /// the protocol declares a [`declare::CUT`] event.
+    /// the protocol declares a `declare::CUT` event.
     ///
-    /// A message is in flight from its sender's [`declare::CUT_SEND`] event to its receiver's
-    /// [`declare::CUT_RECEIVE`] event. So one that the receiver buffers behind an earlier message is
+    /// A message is in flight from its sender's `declare::CUT_SEND` event to its receiver's
+    /// `declare::CUT_RECEIVE` event. So one that the receiver buffers behind an earlier message is
     /// still in flight, and markers do not count.
     ///
     /// The cuts give their events as positions in [`events`](Run::events).

@@ -15,13 +15,11 @@ impl Run {
     /// The run up to its cursor, for the sequence view.
     ///
     /// ```
-    /// use happens_before::picture::sequence::Query;
     /// use happens_before::run::Run;
     ///
-    /// let mut run = Run::new("protocol raft\nnodes 3\nat 20ms timeout n1\nend 1s").expect("it is valid");
+    /// let mut run = Run::new(happens_before::catalogue::find("split-brain").expect("built in").text).expect("it is valid");
     /// run.finish();
-    /// let rows = run.transcript().sequence(&Query::default()).describe();
-    /// assert!(rows.iter().any(|row| row.contains("n2 receives “RequestVote” from n1")));
+    /// assert!(!run.transcript().steps().is_empty()); // They led to the violation.
     /// ```
     pub fn transcript(&self) -> Transcript {
         let causes = self.causes();

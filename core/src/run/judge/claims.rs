@@ -124,21 +124,25 @@ pub struct Claim {
 
 impl Claim {
     /// A claim that the user has not asked about in particular.
+    #[doc(hidden)]
     pub fn new(kind: ClaimKind, name: impl Into<String>, status: ClaimStatus) -> Claim {
         Claim { name: name.into(), kind, status, reason: String::new(), is_asked: false }
     }
 
     /// The same, with this reason.
+    #[doc(hidden)]
     pub fn because(self, reason: impl Into<String>) -> Claim {
         Claim { reason: reason.into(), ..self }
     }
 
     /// The same, as the subject of the user's question.
+    #[doc(hidden)]
     pub fn asked(self) -> Claim {
         Claim { is_asked: true, ..self }
     }
 
     /// The claim that a verdict is about. Once the run `is_over`, a line that is not due is undecided.
+    #[doc(hidden)]
     pub fn of_verdict(verdict: &Verdict, is_over: bool) -> Claim {
         let is_line = verdict.formal.is_empty();
         let kind = if is_line { ClaimKind::of_line(&verdict.plain) } else { ClaimKind::Check };
@@ -157,6 +161,7 @@ impl Claim {
     }
 
     /// The claim of a scenario's line, if it makes one, for a tool that does not judge it.
+    #[doc(hidden)]
     pub fn skipped(line: &Kind, reason: &str) -> Option<Claim> {
         let (kind, name) = match line {
             Kind::Always(_) | Kind::Never(_) => (ClaimKind::Invariant, line.to_string()),
@@ -208,11 +213,13 @@ impl Claims {
     }
 
     /// Adds a claim.
+    #[doc(hidden)]
     pub fn push(&mut self, claim: Claim) {
         self.claims.push(claim);
     }
 
     /// Says why the result as a whole cannot be a success, for example that a limit was reached.
+    #[doc(hidden)]
     pub fn doubt(&mut self, reason: impl Into<String>) {
         let reason = reason.into();
         if !self.doubts.contains(&reason) {
@@ -226,6 +233,7 @@ impl Claims {
     }
 
     /// Adds the claims of those lines of a scenario that a tool does not judge.
+    #[doc(hidden)]
     pub fn skip_lines(
         &mut self,
         scenario: &Scenario,
@@ -237,12 +245,14 @@ impl Claims {
     }
 
     /// Makes every claim the question, except those that are skipped.
+    #[doc(hidden)]
     pub fn ask_about_all(&mut self) {
         let looked_at = self.claims.iter_mut().filter(|it| it.status != ClaimStatus::Skipped);
         looked_at.for_each(|claim| claim.is_asked = true);
     }
 
     /// Skips the goals, for a tool that plays other runs than the one that they were written for.
+    #[doc(hidden)]
     pub fn skip_goals(&mut self) {
         for goal in self.claims.iter_mut().filter(|claim| claim.kind == ClaimKind::Goal) {
             (goal.status, goal.reason) = (ClaimStatus::Skipped, GOAL_IS_SKIPPED.into());
@@ -250,6 +260,7 @@ impl Claims {
     }
 
     /// Makes the check with this plain name the question. The other claims are skipped.
+    #[doc(hidden)]
     pub fn ask_only_about(&mut self, check: &str) {
         for claim in &mut self.claims {
             if claim.kind == ClaimKind::Check && claim.name == check {
@@ -266,6 +277,7 @@ impl Claims {
     }
 
     /// Adds the claims of another input, such as the same scenario under another protocol.
+    #[doc(hidden)]
     pub fn append(&mut self, other: Claims) {
         other.doubts.into_iter().for_each(|reason| self.doubt(reason));
         self.claims.extend(other.claims);
@@ -273,6 +285,7 @@ impl Claims {
 
     /// Adds another run of the same input. A claim counts as judged if any run has judged it. The
     /// result does not depend on the order of the runs, except for the order of its claims.
+    #[doc(hidden)]
     pub fn merge(&mut self, other: Claims) {
         other.doubts.into_iter().for_each(|reason| self.doubt(reason));
         for claim in other.claims {
@@ -291,6 +304,7 @@ impl Claims {
     }
 
     /// Names the claims with this status, in one clause for each reason: "“a” and “b” (the reason)".
+    #[doc(hidden)]
     pub fn clauses(&self, status: ClaimStatus) -> Vec<String> {
         let claims = || self.iter().filter(|claim| claim.status == status);
         let clause = |reason: &str| {

@@ -51,9 +51,10 @@ pub fn world_among(text: &str, known: &[Registered]) -> Result<World, Vec<Diagno
 pub(in crate::run) fn mention_selection(mut errors: Vec<Diagnostic>) -> Vec<Diagnostic> {
     if happens_before_protocols::IS_SELECTION {
         for error in errors.iter_mut().filter(|it| it.message.starts_with("unknown protocol")) {
-            error.hint = "This build has only the protocols that it selects. Check the name, and \
-                          turn on the feature of that name in `happens-before`."
-                .into();
+            let suggestion = Some(&*error.hint).filter(|it| it.starts_with("Did you mean"));
+            let cure = "This build has only some protocols. For another, turn on the feature with \
+                        its canonical name in `happens-before`.";
+            error.hint = suggestion.map_or(cure.into(), |it| alloc::format!("{it} {cure}"));
         }
     }
     errors

@@ -21,7 +21,8 @@ pub struct Dot<R> {
 /// seen only writes 1 and 2 of a replica can be the one that makes write 4.
 ///
 /// ```
-/// use happens_before_primitives::clocks::{Dot, DottedVersion, VersionVector};
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::{Dot, DottedVersion, VersionVector};
 ///
 /// // Two clients write through r; neither has seen the other's value.
 /// let first = DottedVersion::new(Dot { replica: "r", count: 1 }, VersionVector::new());
@@ -68,7 +69,8 @@ impl<R: Ord + Clone> PartialOrd for DottedVersion<R> {
 /// context, and passes the context back when it writes, to say which values it replaces.
 ///
 /// ```
-/// use happens_before_primitives::clocks::{Siblings, VersionVector};
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::{Siblings, VersionVector};
 ///
 /// let mut cart = Siblings::new();
 /// cart.write("n1", &VersionVector::new(), "milk");

@@ -13,7 +13,8 @@
 /// - c is at most the number of events that happened before f and have the same l.
 ///
 /// ```
-/// use happens_before_primitives::clocks::Hlc;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::Hlc;
 ///
 /// let (mut fast, mut slow) = (Hlc::default(), Hlc::default());
 /// let sent = fast.tick(1_010); // its wall clock shows 1,010

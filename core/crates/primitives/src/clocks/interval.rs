@@ -4,7 +4,8 @@
 /// A clock reading with its uncertainty: the true time is in `earliest..=latest`.
 ///
 /// ```
-/// use happens_before_primitives::clocks::Interval;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::Interval;
 ///
 /// let commit = Interval::around(1_000, 7).latest; // s is at least the true time
 /// assert_eq!(commit, 1_007);
@@ -58,7 +59,8 @@ impl Interval {
     /// by at most `ppm` parts per million. All times are in the same unit.
     ///
     /// ```
-    /// use happens_before_primitives::clocks::Interval;
+    /// # use happens_before_primitives as happens_before;
+    /// use happens_before::clocks::Interval;
     ///
     /// // Spanner: 200 µs/s and a poll every 30 s, on top of 1 ms: ε is a sawtooth from 1 to 7 ms.
     /// assert_eq!(Interval::drifted(1_000, 30_000_000, 200), 7_000);

@@ -7,7 +7,8 @@
 /// does not hold: an event with a smaller timestamp may be concurrent with the other.
 ///
 /// ```
-/// use happens_before_primitives::clocks::Lamport;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::Lamport;
 ///
 /// let (mut a, mut b) = (Lamport::new(), Lamport::new());
 /// b.tick();
@@ -63,7 +64,8 @@ impl Lamport {
 /// concurrent events get an arbitrary order, but every process agrees on it.
 ///
 /// ```
-/// use happens_before_primitives::clocks::Stamp;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::Stamp;
 ///
 /// let (a, b) = (Stamp { number: 3, process: 2 }, Stamp { number: 3, process: 7 });
 /// assert!(a < b && b < Stamp { number: 4, process: 1 });

@@ -7,7 +7,8 @@ use alloc::vec::Vec;
 /// The four timestamps of one exchange with a time server, all in the same unit.
 ///
 /// ```
-/// use happens_before_primitives::clocks::Exchange;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::Exchange;
 ///
 /// let exchange = Exchange { t1: 100, t2: 160, t3: 165, t4: 125 };
 /// assert_eq!((exchange.offset(), exchange.delay(), exchange.error()), (50, 20, 10));
@@ -49,7 +50,8 @@ impl Exchange {
 /// most sources agree, as `(sources, start, end)`, or `None` if no source gives a valid one.
 ///
 /// ```
-/// use happens_before_primitives::clocks::marzullo;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::marzullo;
 ///
 /// // Two of the three sources agree. If a majority is correct, the third must be wrong.
 /// assert_eq!(marzullo(&[(8, 12), (11, 13), (14, 15)]), Some((2, 11, 12)));
@@ -85,7 +87,8 @@ pub struct Reading {
 /// the exchange is ignored.
 ///
 /// ```
-/// use happens_before_primitives::clocks::cristian;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::cristian;
 ///
 /// assert_eq!(cristian(1_000, 20, 0).error, 10);
 /// assert_eq!(cristian(1_000, 20, 4).error, 6);
@@ -102,7 +105,8 @@ pub const fn cristian(time: i64, round: i64, least: i64) -> Reading {
 /// with the master's, and must already be corrected for message delays.
 ///
 /// ```
-/// use happens_before_primitives::clocks::berkeley;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::berkeley;
 ///
 /// // 3:00, 3:25 and 2:50, in minutes.
 /// assert_eq!(berkeley(&[180, 205, 170], 60), [5, -20, 15]);

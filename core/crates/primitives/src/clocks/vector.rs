@@ -12,7 +12,8 @@ use core::cmp::Ordering;
 /// are incomparable (`partial_cmp` returns `None`), the events are concurrent.
 ///
 /// ```
-/// use happens_before_primitives::clocks::VectorClock;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::clocks::VectorClock;
 ///
 /// let (mut a, mut b) = (VectorClock::new(), VectorClock::new());
 /// a.tick("a");

@@ -6,7 +6,8 @@ use crate::clocks::VersionVector;
 /// each entry, and the value is their sum. An entry stops growing at `u64::MAX`.
 ///
 /// ```
-/// use happens_before_primitives::crdt::GCounter;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::crdt::GCounter;
 ///
 /// let (mut a, mut b) = (GCounter::new(), GCounter::new());
 /// a.increment("a", 2);
@@ -75,7 +76,8 @@ impl<R: Ord + Clone> GCounter<R> {
 /// one for decrements (N). It cannot enforce a limit such as "never below zero":
 ///
 /// ```
-/// use happens_before_primitives::crdt::PnCounter;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::crdt::PnCounter;
 ///
 /// let mut a = PnCounter::new();
 /// a.increment("a", 1);

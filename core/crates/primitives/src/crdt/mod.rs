@@ -33,7 +33,8 @@
 //! | [`TwoPhaseSet`], [`MvRegister`] | No | No |
 //!
 //! ```
-//! use happens_before_primitives::crdt::OrSet;
+//! # use happens_before_primitives as happens_before;
+//! use happens_before::crdt::OrSet;
 //!
 //! let (mut phone, mut laptop) = (OrSet::new(), OrSet::new());
 //! let operation = phone.add("phone", "milk");

@@ -10,7 +10,8 @@ use alloc::vec::Vec;
 /// the set lacks must have been removed, so the set needs no tombstones.
 ///
 /// ```
-/// use happens_before_primitives::crdt::OrSet;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::crdt::OrSet;
 ///
 /// let mut a = OrSet::new();
 /// a.add("a", "milk");

@@ -6,7 +6,8 @@ use crate::clocks::{Dot, Siblings, VersionVector};
 /// are kept side by side. To let a write replace only what one client has read, use [`Siblings`].
 ///
 /// ```
-/// use happens_before_primitives::crdt::MvRegister;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::crdt::MvRegister;
 ///
 /// let (mut a, mut b) = (MvRegister::new(), MvRegister::new());
 /// a.write("a", "red");

@@ -6,7 +6,8 @@ use alloc::vec::Vec;
 /// again, and the set's state never shrinks.
 ///
 /// ```
-/// use happens_before_primitives::crdt::TwoPhaseSet;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::crdt::TwoPhaseSet;
 ///
 /// let mut a = TwoPhaseSet::new();
 /// a.add("milk");

@@ -36,7 +36,8 @@ impl Rates {
 /// check fencing tokens.
 ///
 /// ```
-/// use happens_before_primitives::fencing::{Lease, Rates};
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::fencing::{Lease, Rates};
 ///
 /// // A lease of 2 s is requested at 5 s. Clock rates may differ by 1%.
 /// let lease = Lease::asked_at(5_000_000, 2_000_000, Rates { bound_ppm: 10_000 });
@@ -88,7 +89,8 @@ pub struct NotHeld;
 /// message, and no token is issued twice.
 ///
 /// ```
-/// use happens_before_primitives::fencing::{Lock, Token};
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::fencing::{Lock, Token};
 ///
 /// let mut lock = Lock::first_token(1);
 /// let token = lock.acquire("ann", 0, 100).unwrap();

@@ -7,7 +7,8 @@
 //! This example follows figure 8-5:
 //!
 //! ```
-//! use happens_before_primitives::fencing::{Lease, Lock, Rates, Store, Token};
+//! # use happens_before_primitives as happens_before;
+//! use happens_before::fencing::{Lease, Lock, Rates, Store, Token};
 //!
 //! let mut lock = Lock::first_token(33);
 //! let mut file = Store::new("");

@@ -21,7 +21,8 @@ pub struct Stale {
 /// in a restart will accept stale writes.
 ///
 /// ```
-/// use happens_before_primitives::fencing::{Store, Token};
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::fencing::{Store, Token};
 ///
 /// let mut store = Store::new(0);
 /// assert!(store.write(Token(34), 1).is_ok());

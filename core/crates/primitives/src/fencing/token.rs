@@ -29,7 +29,8 @@ impl fmt::Display for Token {
 /// it to a client. If it is lost, tokens are no longer unique or monotonic.
 ///
 /// ```
-/// use happens_before_primitives::fencing::{Token, Tokens};
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::fencing::{Token, Tokens};
 ///
 /// let mut tokens = Tokens::default();
 /// assert_eq!(tokens.issue(), Token(1));

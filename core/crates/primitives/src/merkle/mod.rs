@@ -3,7 +3,8 @@
 //! differences by comparing a few hashes. Shape and hashing follow RFC 6962, §2.1.
 //!
 //! ```
-//! use happens_before_primitives::merkle::MerkleTree;
+//! # use happens_before_primitives as happens_before;
+//! use happens_before::merkle::MerkleTree;
 //!
 //! let ours = MerkleTree::blank(1_024);
 //! let mut theirs = ours.clone();

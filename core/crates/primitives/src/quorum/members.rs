@@ -3,7 +3,8 @@
 /// A set of up to 64 members, numbered from 0.
 ///
 /// ```
-/// use happens_before_primitives::quorum::Members;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::quorum::Members;
 /// let some = Members::from([0, 3]);
 /// assert!(some.meets(Members::from([3, 4])) && !some.meets(Members::from([1, 2])));
 /// assert_eq!(some.with(1).count(), 3);

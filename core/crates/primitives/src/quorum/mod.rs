@@ -4,7 +4,8 @@
 //! (DeCandia et al. 2007). Nothing here depends on a protocol or on the simulator.
 //!
 //! ```
-//! use happens_before_primitives::quorum::{Members, Quorums};
+//! # use happens_before_primitives as happens_before;
+//! use happens_before::quorum::{Members, Quorums};
 //!
 //! let majority = Quorums::majority(5);
 //! assert!(majority.suffices([0, 2, 4].into()));
@@ -58,7 +59,8 @@ use alloc::vec::Vec;
 /// The size of the smallest majority in a group of `of` members.
 ///
 /// ```
-/// use happens_before_primitives::quorum::majority;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::quorum::majority;
 /// assert_eq!([majority(3), majority(4), majority(5)], [2, 3, 3]);
 /// ```
 pub const fn majority(of: u16) -> u16 {
@@ -68,7 +70,8 @@ pub const fn majority(of: u16) -> u16 {
 /// Whether every set of `a` members intersects every set of `b` members, in a group of `of`.
 ///
 /// ```
-/// use happens_before_primitives::quorum::overlap;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::quorum::overlap;
 /// assert!(overlap(2, 4, 5) && !overlap(2, 3, 5));
 /// ```
 pub const fn overlap(a: u16, b: u16, of: u16) -> bool {
@@ -78,7 +81,8 @@ pub const fn overlap(a: u16, b: u16, of: u16) -> bool {
 /// The smallest quorum size that intersects every set of `other` members, in a group of `of`.
 ///
 /// ```
-/// use happens_before_primitives::quorum::fewest_that_meet;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::quorum::fewest_that_meet;
 /// assert_eq!(fewest_that_meet(2, 5), 4);
 /// ```
 pub const fn fewest_that_meet(other: u16, of: u16) -> u16 {
@@ -144,7 +148,8 @@ impl Quorums {
     /// Weighted majority quorums: any members that hold more than half of all votes.
     ///
     /// ```
-    /// use happens_before_primitives::quorum::Quorums;
+    /// # use happens_before_primitives as happens_before;
+    /// use happens_before::quorum::Quorums;
     /// // Member 0 has three of the five votes, so it is both necessary and sufficient.
     /// let weighted = Quorums::most_votes(&[3, 1, 1]);
     /// assert!(weighted.suffices([0].into()) && !weighted.suffices([1, 2].into()));
@@ -157,7 +162,8 @@ impl Quorums {
     /// Grid quorums of the given shape.
     ///
     /// ```
-    /// use happens_before_primitives::quorum::{Quorums, Take};
+    /// # use happens_before_primitives as happens_before;
+    /// use happens_before::quorum::{Quorums, Take};
     /// let (read, write) =
     ///     (Quorums::grid(3, 3, Take::Cover), Quorums::grid(3, 3, Take::CoverAndColumn));
     /// assert_eq!((read.smallest(), write.smallest()), (Some(3), Some(5)));
@@ -195,7 +201,8 @@ impl Quorums {
     /// number can grow exponentially, so use this only for up to about twenty members.
     ///
     /// ```
-    /// use happens_before_primitives::quorum::Quorums;
+    /// # use happens_before_primitives as happens_before;
+    /// use happens_before::quorum::Quorums;
     /// assert_eq!(Quorums::majority(5).minimal().len(), 10);
     /// ```
     pub fn minimal(&self) -> Vec<Members> {
@@ -254,7 +261,8 @@ impl Quorums {
     /// `None` if the system has no quorum at all.
     ///
     /// ```
-    /// use happens_before_primitives::quorum::{Quorums, Take};
+    /// # use happens_before_primitives as happens_before;
+    /// use happens_before::quorum::{Quorums, Take};
     /// assert_eq!(Quorums::majority(4).tolerates(), Some(1), "no more than three do");
     /// assert_eq!(Quorums::grid(3, 3, Take::Row).tolerates(), Some(2));
     /// ```

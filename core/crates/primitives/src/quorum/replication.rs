@@ -7,7 +7,8 @@ use super::{Quorums, fewest_that_meet, majority, overlap};
 /// quorums of the same phase need not (Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016).
 ///
 /// ```
-/// use happens_before_primitives::quorum::{Phases, Quorums, Take};
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::quorum::{Phases, Quorums, Take};
 ///
 /// // Of ten acceptors, a new leader needs eight, and each command then needs only three.
 /// let by_count = Phases { first: Quorums::any(8, 10), second: Quorums::any(3, 10) };
@@ -41,7 +42,8 @@ impl Phases {
 /// 2007, §4.5).
 ///
 /// ```
-/// use happens_before_primitives::quorum::Replication;
+/// # use happens_before_primitives as happens_before;
+/// use happens_before::quorum::Replication;
 ///
 /// let usual = Replication::new(3, 2, 2).expect("R and W of 1 to N");
 /// assert!(usual.reads_meet_writes() && usual.writes_meet());

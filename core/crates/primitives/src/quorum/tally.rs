@@ -17,7 +17,8 @@ impl Quorums {
     /// The outcome of a vote, given the members that have granted it and those that have refused.
     ///
     /// ```
-    /// use happens_before_primitives::quorum::{Outcome, Quorums};
+    /// # use happens_before_primitives as happens_before;
+    /// use happens_before::quorum::{Outcome, Quorums};
     /// let majority = Quorums::majority(4);
     /// assert_eq!(majority.outcome([0, 1].into(), [2].into()), Outcome::Pending);
     /// assert_eq!(majority.outcome([0, 1].into(), [2, 3].into()), Outcome::Lost);
@@ -36,7 +37,8 @@ impl Quorums {
     /// each member's match index (Ongaro and Ousterhout 2014, figure 2, rules for leaders).
     ///
     /// ```
-    /// use happens_before_primitives::quorum::Quorums;
+    /// # use happens_before_primitives as happens_before;
+    /// use happens_before::quorum::Quorums;
     /// assert_eq!(Quorums::majority(3).committed(&[12, 5, 0]), 5);
     /// ```
     pub fn committed(&self, indexes: &[u64]) -> u64 {

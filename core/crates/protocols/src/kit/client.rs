@@ -8,7 +8,7 @@
 //! To use it, list it in [`nodes!`](crate::nodes) and implement [`ClientProtocol`]:
 //!
 //! ```
-//! use happens_before_protocols::kit::*;
+//! use happens_before::kit::*;
 //!
 //! messages! {
 //!     #[derive(Clone, Debug, Hash)]

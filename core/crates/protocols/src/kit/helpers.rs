@@ -10,7 +10,7 @@ use core::fmt::Display;
 /// Scenarios wait for them in `when` lines, and captions, pictures and explanations read them.
 ///
 /// ```
-/// use happens_before_protocols::kit::*;
+/// use happens_before::kit::*;
 ///
 /// events! {
 ///     enum Event {
@@ -40,7 +40,7 @@ impl<P: Process> Emit for Context<'_, P> {
     }
 }
 
-/// An event that [`Emit::event`] has begun. Unless they are set, it has no peer, and its epoch and
+/// An event that `Emit::event` has begun. Unless they are set, it has no peer, and its epoch and
 /// index are 0.
 #[must_use = "the event is recorded only by `.emit()`"]
 pub struct EventBuilder<'a, C: ?Sized, E> {
@@ -82,7 +82,7 @@ impl<P: Process, E: Declared<Row = EventKind>> EventBuilder<'_, Context<'_, P>, 
 /// fields when they inspect the node, and scenarios test them: `expect n1 term = 3`.
 ///
 /// ```
-/// use happens_before_protocols::kit::*;
+/// use happens_before::kit::*;
 ///
 /// let shown: Inspection<()> = Inspection::showing("x=1").field("term", 3).field("leader", "n2");
 /// assert_eq!(shown.state, "x=1");
@@ -140,7 +140,7 @@ pub fn server_name(server: NodeId) -> String {
 /// A torn last record is ignored: it was never synced, so nothing depends on it.
 ///
 /// ```
-/// use happens_before_protocols::kit::*;
+/// use happens_before::kit::*;
 ///
 /// let mut disk = [Stored::Record(&1), Stored::Record(&2), Stored::Torn].into_iter();
 /// let mut term = 0;

@@ -30,7 +30,7 @@ impl Judgement {
     /// Holds for "18 reads", or is not judged if the count is 0.
     ///
     /// ```
-    /// use happens_before_sim::check::Judgement;
+    /// # use happens_before_sim::check::Judgement;
     ///
     /// assert_eq!(Judgement::of(1, "read", "reads"), Judgement::Holds("1 read".into()));
     /// assert_eq!(Judgement::of(0, "read", "reads"), Judgement::not_judged("no reads so far"));

@@ -45,9 +45,9 @@ use alloc::string::String;
 ///
 /// ```
 /// # use happens_before_sim as happens_before;
-/// use happens_before::check::{Checker, Examined, Finding, Findings};
-/// use happens_before::process::{EffectOf, NodeId, Process};
-/// use happens_before::world::Kernel;
+/// # use happens_before::check::{Checker, Examined, Finding, Findings};
+/// # use happens_before::process::{EffectOf, NodeId, Process};
+/// # use happens_before::world::Kernel;
 ///
 /// /// The index of the check in the protocol's declaration.
 /// const EPOCHS_GROW: u8 = 0;

@@ -60,7 +60,7 @@ pub struct MessageKind {
     pub label: &'static str,
 }
 
-/// A [`MessageKind`] with these fields.
+/// A `MessageKind` with these fields.
 pub const fn message(name: &'static str, sign: Symbol, label: &'static str) -> MessageKind {
     MessageKind { name, sign, label }
 }

@@ -24,7 +24,7 @@ impl EventKind {
     }
 }
 
-/// An [`EventKind`] that can happen with or without bugs.
+/// An `EventKind` that can happen with or without bugs.
 pub const fn event(
     name: &'static str,
     fields: &'static [Field],

@@ -34,8 +34,8 @@ use name::Name;
 ///
 /// ```
 /// # use happens_before_sim as happens_before;
-/// use happens_before::declare::{Declaration, Symbol, message};
-/// use happens_before::language::parse;
+/// # use happens_before::declare::{Declaration, Symbol, message};
+/// # use happens_before::language::parse;
 ///
 /// const PING: Declaration = Declaration {
 ///     title: "Ping",
@@ -71,7 +71,7 @@ pub struct Declaration {
     pub service_epoch: &'static str,
     /// The heading of the log table, such as "Logs", or empty for a picture without that table.
     pub rack: &'static str,
-    /// What the three fills of the log table's cells mean, lightest first, as in [`LOG_CELLS`]. A
+    /// What the three fills of the log table's cells mean, lightest first, as in `LOG_CELLS`. A
     /// fill that never occurs has an empty label.
     pub cells: [&'static str; 3],
     /// What servers and clients are called, in that order. A `nodes` line counts the servers.
@@ -126,7 +126,7 @@ impl Declaration {
     ///
     /// It has 1 to 100 servers with a single state, the
     /// [key-value operations](KEY_VALUE_OPERATIONS), and two checks: linearizability and
-    /// [assertions](CheckInfo::ASSERTIONS). It tolerates every fault except [`LOST_DISKS`], and has
+    /// [assertions](CheckInfo::ASSERTIONS). It tolerates every fault except `LOST_DISKS`, and has
     /// no parameters, events or bugs.
     pub const fn minimal(name: &'static str, messages: &'static [MessageKind]) -> Declaration {
         Declaration {

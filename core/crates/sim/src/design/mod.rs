@@ -241,7 +241,7 @@ impl NodeKind {
 }
 
 impl Declaration {
-    /// Whether its scenarios describe a [`Design`], from which its nodes follow.
+    /// Whether its scenarios describe a design, from which its nodes follow.
     pub const fn runs_designs(&self) -> bool {
         same(self.name, PROTOCOL)
             && matches!(self.roles, [first, ..] if same(first.name, NodeKind::INSTANCE.name))

@@ -110,7 +110,7 @@ impl Look {
         Look { is_store: true, ..self }
     }
 
-    /// Draws a service to the right of an [`Arrangement::Ring`], or not at all while it is unused.
+    /// Draws a service to the right of an `Arrangement::Ring`, or not at all while it is unused.
     pub fn aside(self, is_used: bool) -> Look {
         Look { is_aside: is_used, is_hidden: !is_used, ..self }
     }
@@ -287,7 +287,7 @@ impl Diagram {
         self
     }
 
-    /// Adds a flow of messages from one node to another. See [`Flow::chip`].
+    /// Adds a flow of messages from one node to another. See `Flow::chip`.
     pub fn flow(mut self, from: NodeId, to: NodeId, per_second: u64, chip: Chip) -> Diagram {
         self.flows.push(Flow { from: from.0, to: to.0, per_second, chip });
         self

@@ -149,6 +149,7 @@ impl DiskState {
 impl Kernel {
     /// Starts a sync of everything written, if the disk is idle and has something to sync.
     #[cfg_attr(not(debug_assertions), inline(always))]
+    #[doc(hidden)]
     pub fn start_sync(&mut self, id: NodeId) {
         let disk = &self.node(id).disk;
         if disk.written != disk.durable && disk.syncing.is_none() && !disk.failed {

@@ -36,18 +36,21 @@ impl Links {
 impl Kernel {
     /// Schedules the recovery, in which the network heals and servers that are down or paused come
     /// back.
+    #[doc(hidden)]
     pub fn schedule_recovery(&mut self, time_us: u64) {
         self.enqueue(time_us, Queued::Recovery);
     }
 
     /// Schedules a turn, which fires the first timer of a random client that is not waiting for a
     /// reply.
+    #[doc(hidden)]
     pub fn schedule_turn(&mut self, time_us: u64) {
         self.enqueue(time_us, Queued::Turn);
     }
 
     /// Schedules an action for this instant, after the present handler's messages have left. A test
     /// can thus aim a fault at what a program has just done.
+    #[doc(hidden)]
     pub fn schedule_action(&mut self, action: Action) {
         self.injected.push(action);
         self.enqueue(self.now_us, Queued::Injection);

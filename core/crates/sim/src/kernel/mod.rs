@@ -127,6 +127,7 @@ impl Kernel {
     ///
     /// # Panics
     /// If there are more than 4,096 nodes, which no scenario can ask for.
+    #[doc(hidden)]
     pub fn new(seed: u64, nodes: Vec<Node>, servers: u16, links: Links, sync_us: Range) -> Kernel {
         assert!(nodes.len() <= NODES_MAX, "too many nodes");
         Kernel {
@@ -181,6 +182,7 @@ impl Kernel {
 
     /// A node, to change it.
     #[inline]
+    #[doc(hidden)]
     pub fn node_mut(&mut self, id: NodeId) -> &mut Node {
         &mut self.nodes[id.index()]
     }
@@ -217,6 +219,7 @@ impl Kernel {
 
     /// Adds content to the digest.
     #[cfg_attr(not(debug_assertions), inline(always))]
+    #[doc(hidden)]
     pub fn digest(&mut self, content: &impl Hash) {
         content.hash(&mut self.digest);
     }
@@ -228,6 +231,7 @@ impl Kernel {
 
     /// Adds an event to the trace.
     #[cfg_attr(not(debug_assertions), inline(always))]
+    #[doc(hidden)]
     pub fn emit(&mut self, event: TraceEvent) -> EventId {
         let id = self.events;
         self.events += 1;

@@ -60,6 +60,7 @@ impl Model {
     }
 }
 
+#[doc(hidden)]
 impl Kernel {
     /// Sets the system model. Call this before the first step.
     pub fn set_model(&mut self, model: Model) {

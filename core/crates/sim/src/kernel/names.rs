@@ -21,6 +21,7 @@ impl Kernel {
     }
 
     /// Makes this the kernel of a design. Call it before the first step.
+    #[doc(hidden)]
     pub fn set_roster(&mut self, roster: Rc<Roster>) {
         self.links.has_regions = roster.instances().iter().any(|it| it.region.is_some());
         self.links.is_sorted = true;

@@ -76,6 +76,7 @@ pub enum Pending {
     },
 }
 
+#[doc(hidden)]
 impl Kernel {
     /// Adds an entry to the event queue. Entries for the same time keep their order.
     #[cfg_attr(not(debug_assertions), inline(always))]

@@ -23,6 +23,7 @@ pub struct TimerSlot {
     pub(super) queued: Option<QueueKey>,
 }
 
+#[doc(hidden)]
 impl Kernel {
     /// Sets the timer in a slot, with a deadline on the node's monotonic clock.
     pub fn set_timer(&mut self, id: NodeId, slot: u8, deadline_us: u64) {

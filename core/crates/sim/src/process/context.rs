@@ -226,7 +226,7 @@ impl<P: Process> Context<'_, P> {
     }
 
     /// Records one of the protocol's declared events in the trace, where captions and `when` lines
-    /// can refer to it. [`Mark`] describes the arguments. The kit's `emit` is the typed form.
+    /// can refer to it. `Mark` describes the arguments. The kit's `emit` is the typed form.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn mark(&mut self, event: u8, peer: Option<NodeId>, epoch: u64, index: u64) {
         if self.host.observed {

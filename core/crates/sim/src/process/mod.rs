@@ -86,8 +86,8 @@ use core::hash::Hash;
 ///
 /// ```
 /// # use happens_before_sim as happens_before;
-/// use happens_before::host::Host;
-/// use happens_before::process::*;
+/// # use happens_before::host::Host;
+/// # use happens_before::process::*;
 /// use std::rc::Rc;
 ///
 /// #[derive(Clone, Debug, PartialEq, Hash)]

@@ -66,10 +66,10 @@ pub struct Setup {
 /// #     pub use happens_before_primitives::machine;
 /// #     pub use happens_before_sim::*;
 /// # }
-/// use happens_before::declare::{Declaration, Symbol, Unit, message, parameter};
+/// # use happens_before::declare::{Declaration, Symbol, Unit, message, parameter};
 /// use happens_before::machine::{Command, KeyValue};
-/// use happens_before::language::{OperationCall, parse};
-/// use happens_before::world::{Protocol, Registered, Setup};
+/// # use happens_before::language::{OperationCall, parse};
+/// # use happens_before::world::{Protocol, Registered, Setup};
 /// # use happens_before::{machine::Answer, process::*};
 /// # #[derive(Clone, Debug, Hash)]
 /// # struct Message;
@@ -157,8 +157,6 @@ pub struct Setup {
 /// | Caption a run | [`narration`](Self::narration), [`situation`](Self::situation) |
 /// | Draw the protocol | [`diagram`](Self::diagram), [`observe`](Self::observe), [`label`](Self::label), [`traces`](Self::traces), [`cells_while_down`](Self::cells_while_down) |
 /// | Shape random scenarios | [`RANDOM_RUNS`](Self::RANDOM_RUNS), [`HANGING_DISK`](Self::HANGING_DISK), [`adjust_random_run`](Self::adjust_random_run), [`adjust_live_run`](Self::adjust_live_run) |
-/// | Run a user's design | [`load_design`](Self::load_design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design), [`data_errors`](Self::data_errors) |
-/// | Run a program from the scenario on each node | [`load`](Self::load), [`coordinate`](Self::coordinate), [`activity`](Self::activity), [`body`](Self::body) |
 pub trait Protocol: 'static {
     /// The code of every node: servers, services and clients. Its requests and responses are the
     /// machine's commands and answers.
@@ -462,11 +460,13 @@ pub trait Protocol: 'static {
 
     /// For the protocol that runs a user's [`Design`]: takes the design and its settings. It follows
     /// every call of [`config`](Self::config).
+    #[doc(hidden)]
     fn load_design(config: &mut <Self::Process as Process>::Config, design: &Rc<Design>) {
         let _ = (config, design);
     }
 
     /// For the protocol that runs designs: a measurement, unless there was nothing to measure.
+    #[doc(hidden)]
     fn measure_design(
         view: &WorldView<'_, Self>,
         subject: Subject,
@@ -481,6 +481,7 @@ pub trait Protocol: 'static {
     }
 
     /// For the protocol that runs designs: the bottleneck or the cause of failures in a period.
+    #[doc(hidden)]
     fn diagnose_design(view: &WorldView<'_, Self>, period: Period) -> Option<Diagnosis>
     where
         Self: Sized,
@@ -491,6 +492,7 @@ pub trait Protocol: 'static {
 
     /// For the protocol that runs designs: the first data error of each kind, in order of time.
     /// Some take a search of the whole system, which is made only if the run `is_over`.
+    #[doc(hidden)]
     fn data_errors(view: &WorldView<'_, Self>, is_over: bool) -> Vec<Rc<DataError>>
     where
         Self: Sized,
@@ -503,6 +505,7 @@ pub trait Protocol: 'static {
 
     /// For a protocol with [guest nodes](Declaration::has_guests), which run a program that the
     /// scenario contains: takes that program from the scenario, before any node boots.
+    #[doc(hidden)]
     fn load(
         config: &mut <Self::Process as Process>::Config,
         scenario: &Scenario,
@@ -513,6 +516,7 @@ pub trait Protocol: 'static {
 
     /// For a protocol with guest nodes: lets a process use state that all processes share, after
     /// each of its handlers. That state is kept in the checker, so that a checkpoint copies it.
+    #[doc(hidden)]
     fn coordinate(
         id: NodeId,
         process: &mut Self::Process,
@@ -523,12 +527,14 @@ pub trait Protocol: 'static {
     }
 
     /// For a protocol with guest nodes: lets a process look at its machine before a handler.
+    #[doc(hidden)]
     fn prepare(id: NodeId, process: &mut Self::Process, kernel: &Kernel) {
         let _ = (id, process, kernel);
     }
 
     /// For a protocol with guest nodes: a process is about to stop, and its disk will lose these
     /// records.
+    #[doc(hidden)]
     fn before_stop(
         id: NodeId,
         lost: &[<Self::Process as Process>::Record],
@@ -540,6 +546,7 @@ pub trait Protocol: 'static {
 
     /// For a protocol with guest nodes: takes what the process has done in its last handler, apart
     /// from its effects.
+    #[doc(hidden)]
     fn activity(process: &mut Self::Process) -> Activity<Self>
     where
         Self: Sized,
@@ -549,6 +556,7 @@ pub trait Protocol: 'static {
     }
 
     /// For a protocol with guest nodes: the content of a message, which its events show.
+    #[doc(hidden)]
     fn body(message: &<Self::Process as Process>::Message) -> Option<Rc<str>> {
         let _ = message;
         None

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 /// their names in scenarios, and the narration puts in the names that the picture uses.
 ///
 /// ```
-/// use happens_before_sim::world::Situation;
+/// # use happens_before_sim::world::Situation;
 ///
 /// let situation = Situation::new("2 orders are complete")
 ///     .stuck("no order can finish", Some("n1 is down".into()));

@@ -78,7 +78,7 @@ impl Window {
     }
 }
 
-/// A cause before `first` becomes a negative position. Those skip -1, which is [`NONE`].
+/// A cause before `first` becomes a negative position. Those skip -1, which is `NONE`.
 #[inline]
 fn to_position(cause: EventId, first: EventId) -> u32 {
     match cause {

@@ -4,9 +4,9 @@
 //! name. It has no coordinates. The renderer lays it out for the size that it really has.
 //!
 //! ```
-//! use happens_before_sim::diagram::figure::{Figure, Note, Part};
-//! use happens_before_sim::diagram::{Chip, Diagram};
-//! use happens_before_sim::process::NodeId;
+//! # use happens_before_sim::diagram::figure::{Figure, Note, Part};
+//! # use happens_before_sim::diagram::{Chip, Diagram};
+//! # use happens_before_sim::process::NodeId;
 //!
 //! let (server, client) = (NodeId(0), NodeId(1));
 //! let record = Part::cell(Chip::settled("x = 1").colour(1)).named("record-1");

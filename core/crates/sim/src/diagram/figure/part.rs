@@ -7,7 +7,7 @@ use alloc::string::ToString;
 use alloc::vec::Vec;
 use core::fmt::Display;
 
-/// A part of a [`Figure`](super::Figure), with everything inside it. Any [`Panel`] converts into
+/// A part of a [`Figure`](super::Figure), with everything inside it. Any `Panel` converts into
 /// one, and so does a [`Chip`], which becomes a cell.
 #[derive(Clone, Debug)]
 pub struct Part {

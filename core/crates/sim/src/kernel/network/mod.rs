@@ -68,6 +68,7 @@ pub enum Held {
 
 impl Kernel {
     /// Puts a message in flight as it is, without applying any setting or fault.
+    #[doc(hidden)]
     pub fn launch(&mut self, flight: &Flight) {
         let slot = self.flights.insert(*flight);
         if flight.held.is_none() {
@@ -76,6 +77,7 @@ impl Kernel {
     }
 
     /// What a message that is due still has to wait for, if anything.
+    #[doc(hidden)]
     pub fn obstacle(&mut self, slot: u32) -> Option<Held> {
         let flight = self.flight(slot).filter(|flight| flight.lost.is_none())?;
         if self.links.clogged(flight.from, flight.to) {
@@ -89,6 +91,7 @@ impl Kernel {
 
     /// Releases the messages that `matches` accepts. They arrive now, in the order in which they
     /// were sent.
+    #[doc(hidden)]
     pub fn release_flights(&mut self, matches: impl Fn(&Flight) -> bool) {
         let mut slots = self.find_flights(matches);
         let send = |slot: &u32| self.flight(*slot).map_or_default(|flight| flight.face.send);
@@ -99,6 +102,7 @@ impl Kernel {
     }
 
     /// Releases the messages that wait for an earlier one on a link that is no longer FIFO.
+    #[doc(hidden)]
     pub fn release_unordered_flights(&mut self) {
         let links = self.links.clone();
         self.release_flights(|flight| {
@@ -128,6 +132,7 @@ impl Kernel {
 
     /// Removes a message that has arrived or is lost, and releases those that waited behind it.
     #[cfg_attr(not(debug_assertions), inline(always))]
+    #[doc(hidden)]
     pub fn land(&mut self, slot: u32) -> Option<Flight> {
         if !self.links.never_hold_messages() {
             self.release_successors(slot);
@@ -166,11 +171,13 @@ impl Kernel {
     }
 
     /// The message in a slot, for changing its times or what it waits for.
+    #[doc(hidden)]
     pub fn flight_mut(&mut self, slot: u32) -> Option<&mut Flight> {
         self.flights.get_mut(slot)
     }
 
     /// Makes a message arrive, or be lost, at `until_us` instead. If it was held, it is released.
+    #[doc(hidden)]
     pub fn reschedule(&mut self, slot: u32, until_us: u64) {
         if let Some(flight) = self.flight_mut(slot) {
             flight.held = None;
@@ -181,6 +188,7 @@ impl Kernel {
     }
 
     /// Records that a message will not arrive.
+    #[doc(hidden)]
     pub fn emit_loss(&mut self, flight: &Flight, loss: Loss) {
         self.raised.push((Raised::World(LOST), flight.from));
         self.emit(TraceEvent {

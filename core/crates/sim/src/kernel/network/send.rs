@@ -58,6 +58,7 @@ impl Kernel {
     /// Returns how many copies of the payload are in flight. A copy that will be lost on the way
     /// counts, but one that a full network refuses does not.
     #[cfg_attr(not(debug_assertions), inline(always))]
+    #[doc(hidden)]
     pub fn send(
         &mut self,
         from: NodeId,
