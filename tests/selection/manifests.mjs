@@ -1,5 +1,5 @@
-// Outside crates: one that asks for no built-in protocol, one that asks for one, and one whose
-// dependencies ask for different ones.
+// Outside crates: one that asks for no built-in protocol, one that asks for one, and one that
+// keeps its protocol although it depends on the first.
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { TARGET_DIR } from "../../scripts/build/wasm-build.mjs";
@@ -64,14 +64,14 @@ const mixed = () =>
   inCrate(
     "mixed",
     "check",
-    [`happens-before = { ${path("core")}, features = ["raft"] }`, `some = { path = "../some" }`],
+    [`happens-before = { ${path("core")}, features = ["raft"] }`, `none = { path = "../none" }`],
     `use happens_before::protocols;
-    pub use protocols::{raft::Raft, zab::Zab, zookeeper::Registry};
-    const _: () = assert!(protocols::PROTOCOLS.len() == 3);`,
+    pub use protocols::raft::Raft;
+    const _: () = assert!(protocols::PROTOCOLS.len() == 1);`,
   );
 
 await runStages([
   { name: "no built-in protocol", run: none, check: true },
   { name: "one protocol, and the one that it is built on", run: some, check: true },
-  { name: "the protocols of two crates", run: mixed, check: true },
+  { name: "a dependency takes no protocol away", run: mixed, check: true },
 ]);
