@@ -4,7 +4,6 @@ use super::How;
 use crate::measure::{Contest, Line, Sample, US, cpu_millis};
 use happens_before::protocols::PROTOCOLS;
 use happens_before::run::world_among;
-use happens_before::world::jobs::Checks;
 
 /// Plays this many events, and measures ns per event.
 fn cost(text: &str, events: u32) -> Sample {

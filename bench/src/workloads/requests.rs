@@ -8,7 +8,6 @@ use happens_before::measure::Measure;
 use happens_before::protocols::PROTOCOLS;
 use happens_before::run::{Run, world_among};
 use happens_before::world::World;
-use happens_before::world::jobs::Pictures;
 use happens_before_workloads::Done;
 
 /// Ten servers at 80% utilisation behind a balancer, with every check on.
