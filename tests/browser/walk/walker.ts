@@ -161,7 +161,9 @@ export class Walker {
       await this.#press();
       await this.#settle();
       const [toast = ""] = await this.#visible(".toast").allInnerTexts();
-      if ((await this.#scenario()) === before && toast !== "")
+      // A run that plays may take an action away just before it is pressed.
+      const isOffered = (await under.allInnerTexts()).includes(label);
+      if (isOffered && (await this.#scenario()) === before && toast !== "")
         this.report({ kind: "a button does nothing", detail: `${label}: ${toast}` });
     }
   }
