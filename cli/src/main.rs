@@ -99,10 +99,6 @@ fn execute(command: &Command) -> Status {
         Command::Digest(arguments) => digest::run(arguments),
         Command::Test(arguments) => judged(test::run(arguments)),
         Command::Sweep(arguments) if arguments.print => sweep::print(arguments),
-        // The other shards judge every seed, so a spare machine fails no build.
-        Command::Sweep(arguments) if arguments.has_no_seed() => {
-            sweep::run(arguments).err().unwrap_or(Status::Done)
-        }
         Command::Sweep(arguments) => judged(sweep::run(arguments)),
         Command::Explore(arguments) => judged(explore::run(arguments)),
         Command::Compare(arguments) => judged(match arguments.two_designs() {

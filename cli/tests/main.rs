@@ -1,5 +1,6 @@
 //! Tests of the command, with a module for each subject. They are one binary, so it is linked once.
 
+mod agreement;
 mod claims;
 mod command;
 mod common;
@@ -16,4 +17,6 @@ mod stored;
 mod stored_names;
 mod stored_scenarios;
 mod streams;
+#[path = "../../tests/rust/test_seeds.rs"]
+mod test_seeds;
 mod verdicts;

@@ -27,8 +27,7 @@
 //! An invariant is a closure over the servers ([`Harness::always`](crate::Harness::always)), or a
 //! [`Checker`](happens_before::check::Checker) if it must see every effect. A checker's invariant holds
 //! only if [`Protocol::judgement`](happens_before::world::Protocol::judgement) says what it has
-//! examined. One that no run has judged does not fail the test, but the harness prints a note. To
-//! require it, assert that [`Tally::never_judged`](crate::Tally::never_judged) is empty.
+//! examined. If none of the generated runs judges it, the test fails.
 //!
 //! Linearizability is checked if the declaration's checks have a row made by
 //! [`CheckInfo::linearizable`](happens_before::declare::CheckInfo::linearizable), as the default ones do.

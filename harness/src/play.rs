@@ -13,7 +13,7 @@ use happens_before::declare::CheckKind;
 use happens_before::explore::vary::{MessageType, Scope, Variation};
 use happens_before::explore::{Counter, Tally};
 use happens_before::language::Diagnostic;
-use happens_before::run::{Run, VerdictStatus, seconds, words_of};
+use happens_before::run::{Claim, Run, VerdictStatus, seconds, words_of};
 use happens_before::world::{
     EventId, Flight, Limit, Processes, Protocol, TraceEvent, TraceEventKind, World,
 };
@@ -106,6 +106,8 @@ pub struct Played {
     pub tally: Tally,
     /// The verdicts on the test's own properties.
     pub verdicts: Tally,
+    /// What it has shown of the test's own lines.
+    pub own_claims: Vec<Claim>,
     /// Whether a store had not been answering when its faults ended.
     pub was_silent: bool,
     /// What went wrong, if anything did.
@@ -188,9 +190,11 @@ impl<P: Protocol> Harness<P> {
         let ended_early = observers.watch.early_end().filter(|_| found.is_none());
         let judged = observers.watch.judged();
         let (tally, verdicts) = observers.tally(run);
+        let own_claims = if found.is_none() { self.own_claims(run) } else { Vec::new() };
         Played {
             tally,
             verdicts,
+            own_claims,
             was_silent,
             found,
             trace,

@@ -118,7 +118,9 @@ impl<P: Protocol> Harness<P> {
     ) -> Option<End> {
         let (mut text, scope) = self.scenario_for(name);
         let mut judge = |text: &mut String| {
-            let played = self.play_varied(text, scope.clone(), phase.is_none_or(|it| it == 0))?;
+            let mut played =
+                self.play_varied(text, scope.clone(), phase.is_none_or(|it| it == 0))?;
+            played.own_claims.drain(..).for_each(|claim| tally.add_line(claim));
             let mut played = self.play_other_endings(text, played)?;
             played.tally.merge(&played.verdicts);
             played.judged.count(&mut played.tally);

@@ -316,10 +316,12 @@ impl Invariants {
             config,
             self.disturbance(config, lag),
         ) {
-            Verdict::Valid => Ok(match task::doubt(&self.clues, config) {
-                Some(why) => Judgement::Unknown(why),
-                None => Judgement::of(report.operations as u64, "operation", "operations"),
-            }),
+            Verdict::Valid => Ok(
+                match task::doubt(&self.clues, config).or_else(|| crate::warnings::doubt(self)) {
+                    Some(why) => Judgement::Unknown(why),
+                    None => Judgement::of(report.operations as u64, "operation", "operations"),
+                },
+            ),
             Verdict::Unknown(why) => Ok(Judgement::Unknown(why)),
             Verdict::Unanswered(why) => {
                 self.lacks_final_reads = true;

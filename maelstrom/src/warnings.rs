@@ -17,6 +17,12 @@ pub fn nodes_never_met(judge: &Invariants) -> bool {
         && !judge.clues.have_nodes_met
 }
 
+/// Why valid results show nothing about a cluster, if its nodes never met.
+pub fn doubt(judge: &Invariants) -> Option<String> {
+    let config = judge.config.as_ref().filter(|it| it.judges_task && nodes_never_met(judge))?;
+    Some(format!("the {} nodes never exchanged a message", config.nodes))
+}
+
 /// The warning for a test, if it needs one.
 pub fn of(judge: &Invariants) -> Option<String> {
     let config = judge.config.as_ref()?;

@@ -37,9 +37,9 @@ test("the run stops at the event and names the violated check @main", async ({ p
   await expect(page.locator(".checks li").first()).toContainText("One leader per term");
   await expect(page.locator(".checks li").first()).toContainText("as the scenario expects");
   const verdicts = await player(page).evaluate(
-    (element: Player & { verdicts: { plain: string; state: string }[] }) => element.verdicts,
+    (element: Player & { verdicts: { plain: string; status: string }[] }) => element.verdicts,
   );
-  expect(verdicts.find(({ plain }) => plain === "One leader per term")?.state).toBe("violated");
+  expect(verdicts.find(({ plain }) => plain === "One leader per term")?.status).toBe("violated");
 });
 
 test("Why? names the cause and seeks to it", async ({ page }) => {

@@ -435,7 +435,7 @@ test("the verdict on an unmet expectation fires before end @long", async ({ page
         }),
     );
     expect(told, controls).toMatchObject([
-      { time: 2_000_000, check: "expect no leader", state: "violated" },
+      { time: 2_000_000, check: "expect no leader", status: "violated" },
     ]);
   }
 });

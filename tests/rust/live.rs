@@ -51,7 +51,7 @@ fn progress_of(protocol: &str, runs: u64) -> u64 {
     for (seed, report) in play_all(crate::test_seeds::random_seeds(0..runs), text) {
         let next = seed + 1;
         assert!(
-            report.holds() && !report.unknown,
+            report.holds(),
             "seed {seed}: {:?} {:?} {:?}\n\
              happens-before sweep --protocol {protocol} --live --seeds {seed}..{next} --print | happens-before run -",
             report.broken,

@@ -45,6 +45,12 @@ impl Engine {
         self.run.length_us() as f64
     }
 
+    /// Whether the run has passed. It is unknown until the run has ended, unless something is violated.
+    #[must_use]
+    pub fn conclusion(&self) -> JsValue {
+        object(&self.run.claims().conclusion())
+    }
+
     /// The length of the run that answers a question, while the user looks at this time.
     #[must_use]
     pub fn length_covering(&self, shown: f64) -> f64 {

@@ -80,7 +80,6 @@ impl Description<'_> {
 pub struct CheckView {
     plain: String,
     formal: String,
-    state: String,
     status: &'static str,
     detail: String,
     expected: bool,
@@ -89,6 +88,9 @@ pub struct CheckView {
     /// Whether the verdict may still change, because the run has no end.
     #[serde(skip_serializing_if = "Option::is_none")]
     is_so_far: Option<bool>,
+    /// Whether the rest of the run may still decide it, and nothing demands a result yet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    is_pending: Option<bool>,
 }
 
 impl CheckView {
@@ -96,7 +98,7 @@ impl CheckView {
     pub fn of(verdict: Verdict) -> CheckView {
         CheckView {
             status: verdict.status().word(),
-            state: verdict.outcome().to_ascii_lowercase(),
+            is_pending: verdict.is_pending().then_some(true),
             plain: verdict.plain,
             formal: verdict.formal,
             detail: verdict.detail,
@@ -114,10 +116,9 @@ impl CheckView {
     /// Converts the verdict on a line that a run has ended without deciding.
     pub fn undecided(verdict: Verdict) -> CheckView {
         let claim = Claim::of_verdict(&verdict, true);
-        let word = claim.status.word();
         CheckView {
-            state: word.into(),
-            status: word,
+            status: claim.status.word(),
+            is_pending: None,
             detail: claim.reason,
             ..CheckView::of(verdict)
         }

@@ -24,7 +24,7 @@ export interface VerdictDetail {
   readonly time: number;
   /** The check's plain name, such as "One leader per term". */
   readonly check: string;
-  readonly state: CheckView["state"];
+  readonly status: CheckView["status"];
 }
 
 /** The run has reached its end. */

@@ -23,15 +23,12 @@ export type CheckStatus = "holds" | "violated" | "unknown" | "not judged" | "not
 export interface CheckView {
   plain: string;
   formal: string;
-  /**
-   * "holds" includes checks that are not judged, and "pending" means that a check is not due yet.
-   */
-  state: "holds" | "violated" | "unknown" | "pending";
-  /** The verdict to show, which distinguishes those cases. */
   status: CheckStatus;
   detail: string /* "violated at 1.318 s", "18 operations" */;
   expected: boolean;
   line?: number | undefined;
+  /** Whether the rest of the run may still decide it, and nothing demands a result yet. */
+  is_pending?: boolean | undefined;
 }
 
 export interface OperationView {

@@ -49,6 +49,7 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   waterfalls: () => [],
   partition_report: refuse,
   length_covering: refuse,
+  conclusion: refuse,
   claims_in_comparison: refuse,
   with_chaos: refuse,
   with_chaos_frozen: () => undefined,

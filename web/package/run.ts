@@ -181,6 +181,11 @@ export class Run {
     return asked(() => this.#engine.checks());
   }
 
+  /** Whether the run has passed, by the same rule as the command's. Read it once the run has ended. */
+  get conclusion(): "holds" | "unknown" | "violated" {
+    return asked(() => this.#engine.conclusion());
+  }
+
   /** The first violation so far. */
   get violation(): Violation | undefined {
     return asked(() => this.#engine.violation());

@@ -9,7 +9,7 @@ use crate::docs::sources::{self, Found, collect};
 use crate::shared::file::{TextFile, is_standard};
 use crate::shared::guests::{self, Unrunnable};
 use crate::shared::input;
-use crate::shared::output::{out, out_line, plain, print_json, warn_ignored};
+use crate::shared::output::{out, out_line, plain, print_json, refuse_flag};
 use crate::shared::play;
 use crate::shared::status::{Judged, Status};
 use happens_before::declare::Declaration;
@@ -104,6 +104,9 @@ struct Problem {
 
 /// Tests everything below the given paths.
 pub fn run(arguments: &Arguments) -> Judged {
+    if arguments.update && arguments.paths.iter().any(|path| is_standard(path)) {
+        return Err(refuse_flag("--update", "standard input cannot be rewritten"));
+    }
     let mut files = Vec::new();
     let mut status = Status::Done;
     let mut seen = BTreeSet::new();
@@ -127,9 +130,7 @@ pub fn run(arguments: &Arguments) -> Judged {
                 continue;
             }
         };
-        if arguments.update && is_standard(&file) {
-            warn_ignored("--update", "standard input cannot be rewritten");
-        } else if arguments.update {
+        if arguments.update {
             status = status.max(update(&source, &mut tested));
         }
         results.extend(tested);
@@ -149,6 +150,10 @@ pub fn run(arguments: &Arguments) -> Judged {
         if skipped > 0 {
             out_line!("{skipped} for your own nodes skipped, and not judged");
         }
+    }
+    if status == Status::Done && results.iter().all(|result| result.skipped) {
+        eprintln!("error: every scenario was skipped, so the result is unknown");
+        return Err(Status::Unknown);
     }
     let claims: Option<Claims> = results.iter().map(Result::claim).collect();
     claims.filter(|_| status == Status::Done).ok_or(Status::Unreadable)
@@ -245,9 +250,7 @@ fn test(found: &Found, skips_programs: bool) -> Result {
             if run.declaration().has_guests() {
                 add_diagnoses(&mut verdicts, &run);
             }
-            // A deadline after the end is a mistake in the scenario, which `problems` reports.
-            let is_due = |verdict: &&Verdict| verdict.status() != VerdictStatus::NotDue;
-            let claims = run.claims_of(&Vec::from_iter(verdicts.iter().filter(is_due).cloned()));
+            let claims = run.claims_of(&verdicts);
             result.problems =
                 problems(&run, &verdicts, claims.conclusion(), placer(scenario, &text));
             let at = placer(scenario, &text);
@@ -259,11 +262,6 @@ fn test(found: &Found, skips_programs: bool) -> Result {
                 .extend(run.idle_picture_notes().into_iter().map(|(line, why)| at(line, why)));
             let caveat = happens_before_maelstrom::warning(run.world());
             result.notes.extend(caveat.map(|what| Problem { line: 0, what }));
-            let is_vacuous = |it: &&Verdict| it.line > 0 && it.status() == VerdictStatus::NotJudged;
-            let vacuous = verdicts.iter().filter(is_vacuous);
-            result
-                .notes
-                .extend(vacuous.map(|it| at(it.line, format!("{}: {}", it.plain, it.detail))));
             if !found.is_named {
                 pinned(&mut result, scenario, &run.digest(), run.declaration());
                 if text == scenario.text {
@@ -374,7 +372,9 @@ fn problems(
     let unspoken = unspoken.map(|line| at(line, "this caption is never shown".to_string()));
     // Undecided checks are listed only if nothing has failed.
     let is_unknown = conclusion == Conclusion::Unknown;
-    let unknown = verdicts.iter().filter(|it| is_unknown && it.is_undecided());
+    let lacks_verdict =
+        |it: &Verdict| it.is_undecided() || it.line > 0 && it.status() == VerdictStatus::NotJudged;
+    let unknown = verdicts.iter().filter(|it| is_unknown && lacks_verdict(it));
     let unknown = unknown.map(detailed);
     let spent = limit.map(|limit| at(0, play::cut_short_at(run.time_us(), limit)));
     let mut problems: Vec<Problem> =

@@ -2,7 +2,7 @@
 //! The library does the counting, and rewrites the scenario for each protocol.
 
 use crate::search::partition;
-use crate::search::seeds::{Seeds, seeds, warn_of_unsettled_action};
+use crate::search::seeds::{Seeds, seeds};
 use crate::shared::errors;
 use crate::shared::input;
 use crate::shared::output::{counted, note, out, print_json};
@@ -99,7 +99,6 @@ pub fn run(arguments: &Arguments) -> Judged {
         errors::complain(&wrong, &text, &arguments.file.display().to_string());
         Status::Unreadable
     })?;
-    warn_of_unsettled_action(&text);
     let mut claims = Claims::default();
     comparison.claims.into_iter().for_each(|own| claims.append(own));
     let columns = comparison.columns;
@@ -111,6 +110,9 @@ pub fn run(arguments: &Arguments) -> Judged {
             ),
             None => eprintln!("warning: with {title}, {runs} left a check undecided"),
         }
+    }
+    for claim in claims.iter().filter(|it| it.is_asked && it.conclusion() == Conclusion::Unknown) {
+        note(&format!("unknown: {}: {}", claim.name, claim.reason));
     }
     let partition = partition::reports(&text, &columns);
     let idle = columns.iter().map(|it| &it.protocol).filter(|it| takes_no_operation(&text, it));

@@ -136,7 +136,7 @@ impl Limits {
 }
 
 /// Runs the search and prints its result.
-pub fn run(file: &Path, check: Option<&str>, limits: &Limits) -> Judged {
+pub fn run(file: &Path, check: Option<&str>, expects: bool, limits: &Limits) -> Judged {
     let text = input::read_playable(file)?;
     let why = "an exhaustive search cannot copy a running program. Add --seeds 0..1000.";
     crate::shared::guests::refuse(&text, file, why)?;
@@ -165,7 +165,7 @@ pub fn run(file: &Path, check: Option<&str>, limits: &Limits) -> Judged {
     };
     let read = parse(&text, DECLARATIONS).ok().zip(input::declaration_of(&text));
     let (scenario, declaration) = read.ok_or(Status::Unreadable)?;
-    let claims = claims_of(search.as_ref(), &scenario, declaration, check);
+    let claims = claims_of(search.as_ref(), &scenario, declaration, check, expects);
     tell(search.as_ref(), &claims, &text, small, limits.json);
     Ok(claims)
 }
@@ -188,6 +188,7 @@ fn tell(search: &dyn Search, claims: &Claims, text: &str, small: Option<String>,
     let verdict = match claims.conclusion() {
         Conclusion::Holds => "clean",
         Conclusion::Violated => "violated",
+        _ if *search.outcome() == Outcome::Clean => "unknown",
         _ => "cut off",
     };
     let way = match search.outcome() {
@@ -229,6 +230,11 @@ fn tell(search: &dyn Search, claims: &Claims, text: &str, small: Option<String>,
                 None => eprintln!("these steps cannot be written as a scenario"),
             }
         }
+        None if *search.outcome() == Outcome::Clean => eprintln!(
+            "unknown: no state within the bounds violates a check, but this search cannot judge all \
+             that you asked. To play every line, add --seeds 0..1000. To leave lines out, add \
+             --no-expect or --check.\n{numbers}"
+        ),
         None => eprintln!("CUT OFF: {} states remain unexplored\n{numbers}", count.waiting),
     }
 }

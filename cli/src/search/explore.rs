@@ -5,20 +5,19 @@
 use crate::search::exhaust;
 use crate::search::found::check_of;
 use crate::search::progress::Progress;
-use crate::search::seeds::{Seeds, Source, Wanted, seeds, warn_of_unsettled_action};
+use crate::search::seeds::{Seeds, Source, Wanted, seeds};
 use crate::shared::arguments::threads;
 use crate::shared::guests::{self, protocols_for};
 use crate::shared::input;
-use crate::shared::output::{counted, note, out, warn_ignored};
-use crate::shared::play;
+use crate::shared::output::{counted, note, out, refuse_flag};
 use crate::shared::protocol_names;
 use crate::shared::shrink::{shrink, shrink_line};
 use crate::shared::status::{Judged, Status};
-use happens_before::explore::{CrossChecks, Shrink, judge_among};
-use happens_before::language::{Kind, check_called, parse};
-use happens_before::run::{
-    Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Run, Verdict, why_switched_off,
+use happens_before::explore::{
+    CrossChecks, Scrutiny, Shrink, judge_among, skipped_by_sweep, without_ignored_expectations,
 };
+use happens_before::language::{check_called, parse};
+use happens_before::run::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion, why_switched_off};
 use happens_before_maelstrom::DECLARATIONS;
 use happens_before_test::{link, link_note, parallel};
 use std::collections::BTreeMap;
@@ -71,7 +70,7 @@ struct Played {
 
 impl Searched {
     fn add(&mut self, Played { claims, limit }: Played) {
-        if claims.conclusion() != Conclusion::Holds {
+        if claims.is_undecided() {
             *self.undecided.entry(limit).or_default() += 1;
         }
         self.claims.merge(claims);
@@ -120,10 +119,16 @@ pub fn run(arguments: &Arguments) -> Judged {
     if let (Some(file), None, None) = (file, &wanted.chaos, arguments.seeds) {
         wanted.refuse_flags_of_random_runs()?;
         if arguments.threads.is_some() {
-            warn_ignored("--threads", "only a random search (--seeds or --chaos) uses threads");
+            let why = "only a random search (--seeds or --chaos) uses threads";
+            return Err(refuse_flag("--threads", why));
         }
-        wanted.warn_of_ignored_flags();
-        return exhaust::run(file, arguments.check.as_deref(), &arguments.bounds);
+        wanted.refuse_idle_flags()?;
+        return exhaust::run(
+            file,
+            arguments.check.as_deref(),
+            !wanted.no_expect,
+            &arguments.bounds,
+        );
     }
     if arguments.bounds.differ_from_defaults() {
         eprintln!(
@@ -132,16 +137,17 @@ pub fn run(arguments: &Arguments) -> Judged {
         );
         return Err(Status::Unreadable);
     }
-    for flag in arguments.bounds.given_flags() {
-        warn_ignored(flag, "it applies only to an exhaustive search");
+    if let Some(flag) = arguments.bounds.given_flags().next() {
+        return Err(refuse_flag(flag, "it applies only to an exhaustive search"));
     }
     let source = arguments.wanted.source()?;
     let check = arguments.check.as_deref().map(|words| plain_name(words, &source)).transpose()?;
-    if let Source::Text(text) = &source {
-        warn_of_unsettled_action(text);
-    }
+    let scrutiny = match wanted.scrutiny(&source)? {
+        Scrutiny::All if check.is_some() => Scrutiny::AllButExpectations,
+        scrutiny => scrutiny,
+    };
     let (threads, searched) = (threads(arguments.threads), Mutex::<Searched>::default());
-    let Some((seed, text, cause)) = find(arguments, &source, threads, &searched) else {
+    let Some((seed, text, cause)) = find(arguments, &source, scrutiny, threads, &searched) else {
         let searched = searched.into_inner().unwrap_or_default();
         return Ok(searched.conclude(range(arguments), check));
     };
@@ -154,7 +160,13 @@ pub fn run(arguments: &Arguments) -> Judged {
         }
         Cause::Lines(lines) => {
             eprintln!("seed {seed} fails: {}", lines.join("; "));
-            (shrink_line(&text, threads), "a line does not hold".to_string())
+            let judged = match parse(&text, DECLARATIONS) {
+                Ok(it) if scrutiny != Scrutiny::All => {
+                    without_ignored_expectations(&it).to_string()
+                }
+                _ => text.clone(),
+            };
+            (shrink_line(&judged, threads), "a line does not hold".to_string())
         }
     };
     let Ok(small) = small else {
@@ -202,10 +214,11 @@ fn range(arguments: &Arguments) -> Seeds {
 fn find(
     arguments: &Arguments,
     source: &Source,
+    scrutiny: Scrutiny,
     threads: usize,
     searched: &Mutex<Searched>,
 ) -> Option<(u64, String, Cause)> {
-    let cause = |text: &str| match play(text, source, arguments.check.as_deref()) {
+    let cause = |text: &str| match play(text, scrutiny, arguments.check.as_deref()) {
         Ok(played) => {
             searched.lock().ok()?.add(played);
             None
@@ -231,22 +244,15 @@ fn find(
     found.map(|(seed, (text, cause))| (seed, text, cause))
 }
 
-/// Plays a run. With `check`, it fails only on that check, even if that is not guaranteed. Otherwise a
-/// scenario fails on anything that `run` reports, and a random run only on what is guaranteed.
-fn play(text: &str, source: &Source, check: Option<&str>) -> Result<Played, Cause> {
-    let unplayable = || Ok(Played { claims: doubted("a seed's scenario is invalid"), limit: None });
-    if check.is_none() && matches!(source, Source::Text(_)) {
-        let Ok(mut run) = guests::run(text) else { return unplayable() };
-        let verdicts = run.finish();
-        let (mut claims, limit) =
-            (run.claims_of(&verdicts), play::limit(&run).map(|it| it.to_string()));
-        claims.skip_goals();
-        return cause_of_run(&run, verdicts).map_or(Ok(Played { claims, limit }), Err);
-    }
-    let Ok(report) = judge_among(text, CrossChecks::default(), false, protocols_for(text)) else {
-        return unplayable();
+/// Plays a run. With `check`, it fails only on that check, even if that is not guaranteed.
+fn play(text: &str, scrutiny: Scrutiny, check: Option<&str>) -> Result<Played, Cause> {
+    let Ok(report) = judge_among(text, CrossChecks::default(), scrutiny, protocols_for(text))
+    else {
+        let mut claims = Claims::default();
+        claims.doubt("a seed's scenario is invalid");
+        return Ok(Played { claims, limit: None });
     };
-    let is_clean = report.holds() && report.beyond.is_empty();
+    let is_clean = !report.has_failed() && report.beyond.is_empty();
     match check {
         Some(check)
             if !is_clean && Shrink::among(text, Some(check), protocols_for(text)).is_ok() =>
@@ -257,36 +263,19 @@ fn play(text: &str, source: &Source, check: Option<&str>) -> Result<Played, Caus
         None if !report.broken.is_empty() => return Err(Cause::Lines(report.broken)),
         _ => {}
     }
-    let mut claims = if report.unknown { doubted("a run is undecided") } else { Claims::default() };
-    claims.append(report.tally.claims());
+    let mut claims = report.tally.claims(false, false);
+    if report.unknown {
+        claims.doubt("a run is undecided");
+    }
     // A tally does not list the assertions, which every step examines.
     let assertions =
         input::declaration_of(text).map(|it| it.checks[usize::from(it.assertions())].plain);
     claims.extend(assertions.map(|name| Claim::new(ClaimKind::Check, name, ClaimStatus::Holds)));
-    if let (Source::Text(_), Ok(scenario)) = (source, parse(text, DECLARATIONS)) {
-        let is_judged = |line: &Kind| matches!(line, Kind::Always(_) | Kind::Never(_));
-        claims.skip_lines(&scenario, "the search is for one check", |line| !is_judged(line));
+    if scrutiny != Scrutiny::Promises {
+        claims
+            .append(parse(text, DECLARATIONS).map_or_default(|it| skipped_by_sweep(&it, scrutiny)));
     }
     Ok(Played { claims, limit: report.tally.limits().next().map(String::from) })
-}
-
-fn doubted(reason: &str) -> Claims {
-    let mut claims = Claims::default();
-    claims.doubt(reason);
-    claims
-}
-
-/// The first check that is violated and not expected to be, or else the lines that do not hold.
-fn cause_of_run(run: &Run, mut failing: Vec<Verdict>) -> Option<Cause> {
-    failing.retain(|verdict| verdict.fails);
-    let checks = run.declaration().checks;
-    let mut violated = run.violations().iter().map(|it| checks[usize::from(it.check)].plain);
-    let fails = |check: &&str| failing.iter().any(|verdict| verdict.plain == *check);
-    if let Some(check) = violated.find(fails) {
-        return Some(Cause::Check(check.to_string()));
-    }
-    let lines = failing.iter().map(|verdict| format!("{}: {}", verdict.plain, verdict.detail));
-    (!failing.is_empty()).then(|| Cause::Lines(lines.collect()))
 }
 
 fn print_link(text: &str, time_us: u64) {

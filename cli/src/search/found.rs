@@ -3,8 +3,9 @@
 //! can be concatenated.
 
 use crate::search::seeds::{Seeds, Shard};
-use crate::shared::file::{Limit, warn_if_standard};
+use crate::shared::file::{Limit, is_standard};
 use crate::shared::input;
+use crate::shared::output::refuse_flag;
 use happens_before::explore::{Report, Tally};
 use serde::{Deserialize, Serialize};
 use std::fs::{File, OpenOptions};
@@ -13,8 +14,8 @@ use std::path::Path;
 
 /// How every line of the file begins.
 const LINE_START: &str = "{\"of\":";
-/// Part of the file format: with another value, stored files would match no scenario.
-const FINGERPRINT_SALT: &[u8] = b"0.1.0";
+/// Each version corrects some verdicts, so it trusts only its own.
+const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// A failing seed.
 #[derive(Clone, Serialize, Deserialize)]
@@ -71,12 +72,20 @@ impl Found {
 struct Line {
     /// Identifies the sweep: the fingerprint of its first seed's scenario.
     of: String,
+    /// The version that has judged these seeds.
+    version: String,
     from: u64,
     to: u64,
     which: u64,
     shards: u64,
     #[serde(flatten)]
     found: Found,
+}
+
+/// What a line of any version has. Those of 0.2.4 and earlier name none.
+#[derive(Deserialize)]
+struct Header {
+    version: Option<String>,
 }
 
 impl Line {
@@ -101,7 +110,10 @@ impl Notes {
         let of = fingerprint(text);
         let Some(path) = path else { return Some(Notes { of, known: Vec::new(), file: None }) };
         let complain = |error| eprintln!("error: cannot use {}: {error}", path.display());
-        warn_if_standard("--resume", path);
+        if is_standard(path) {
+            refuse_flag("--resume -", "progress must be saved in a file");
+            return None;
+        }
         let file = OpenOptions::new().read(true).append(true).create(true).open(path);
         let mut file = file.map_err(complain).ok()?;
         let bytes = Limit::RESUME.read(&file).map_err(complain).ok()?;
@@ -118,8 +130,17 @@ impl Notes {
             return None;
         }
         // An interrupted sweep may have left half a line. That chunk is played again.
+        let version = |line| Some((line, serde_json::from_str::<Header>(line).ok()?.version));
+        let (own, others): (Vec<_>, Vec<_>) =
+            text.lines().filter_map(version).partition(|it| it.1.as_deref() == Some(VERSION));
         let known: Vec<Line> =
-            text.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
+            own.iter().filter_map(|it| serde_json::from_str(it.0).ok()).collect();
+        if known.is_empty() && !others.is_empty() {
+            eprintln!(
+                "note: {} has the results of another version, so every seed is played again",
+                path.display()
+            );
+        }
         if !known.is_empty() && known.iter().all(|line| line.of != of) {
             eprintln!(
                 "warning: {} has only the results of other scenarios, so every seed is played",
@@ -158,6 +179,7 @@ impl Notes {
         let Some(file) = &mut self.file else { return Ok(()) };
         let line = Line {
             of: self.of.clone(),
+            version: VERSION.into(),
             from: piece.from,
             to: piece.to,
             which: shard.which,
@@ -176,6 +198,5 @@ fn fingerprint(text: &str) -> String {
     use std::hash::Hasher;
     let mut hasher = StableHasher::default();
     hasher.write(text.as_bytes());
-    hasher.write(FINGERPRINT_SALT);
     format!("{:016x}", hasher.finish())
 }

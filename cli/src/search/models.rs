@@ -4,7 +4,7 @@
 use crate::search::seeds::{Seeds, seeds};
 use crate::shared::errors;
 use crate::shared::input;
-use crate::shared::output::{counted, out, print_json, warn_ignored};
+use crate::shared::output::{counted, out, print_json, refuse_flag};
 use crate::shared::status::{Judged, Status};
 use happens_before::explore::{PromiseResult, Row, SYSTEMS, Survey, SystemModel, system_text};
 use happens_before::language::Diagnostic;
@@ -49,7 +49,7 @@ impl Arguments {
 pub fn print(arguments: &Arguments, words: &str) -> Status {
     let Some(protocol) = input::protocol(&arguments.protocol) else { return Status::Unreadable };
     if arguments.json {
-        warn_ignored("--json", "--print only prints a scenario");
+        return refuse_flag("--json", "--print only prints a scenario");
     }
     let named = SYSTEMS.iter().find(|it| format!("{} {}", it.timing, it.failures) == words);
     let Some(system) = named else {

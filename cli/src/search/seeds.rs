@@ -3,11 +3,13 @@
 use crate::shared::errors;
 use crate::shared::guests;
 use crate::shared::input;
-use crate::shared::output::warn_ignored;
+use crate::shared::output::refuse_flag;
 use crate::shared::protocol_names;
 use crate::shared::status::Status;
 use happens_before::declare::Declaration;
-use happens_before::explore::{chaos_text, liveness_test, random_bugs, random_run, random_text_of};
+use happens_before::explore::{
+    Scrutiny, chaos_text, liveness_test, random_bugs, random_run, random_text_of,
+};
 use happens_before::language::{Scenario, Span, parse, set_chaos, set_seed, suggest};
 use happens_before::protocols::{self, find};
 use happens_before_maelstrom::DECLARATIONS;
@@ -18,19 +20,6 @@ use std::path::PathBuf;
 const CHUNK: u64 = 100;
 /// The default protocol for random scenarios.
 const RAFT: &str = "raft";
-
-/// Warns if a run without an `end` stops so soon after an action that its effect may be missed.
-pub fn warn_of_unsettled_action(text: &str) {
-    let Ok(scenario) = parse(text, DECLARATIONS) else { return };
-    if let Some((line, time_us)) = scenario.unsettled_action() {
-        eprintln!(
-            "warning: line {line} acts at {}, and the run ends at {}. To see what follows, add a \
-             later `end` line.",
-            Span(time_us),
-            Span(scenario.length_us())
-        );
-    }
-}
 
 /// A range of seeds, its end not included.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,6 +96,12 @@ pub struct Wanted {
     /// partition".
     #[arg(long, value_name = "WORDS", num_args = 0..=1, default_missing_value = "intensity=5")]
     pub chaos: Option<String>,
+    /// Judge the scenario's `expect` lines with every seed. This is the default.
+    #[arg(long)]
+    pub expect: bool,
+    /// Leave out the scenario's `expect` lines, if they were written for one seed.
+    #[arg(long, conflicts_with = "expect")]
+    pub no_expect: bool,
 }
 
 /// Where a seed's scenario comes from.
@@ -122,7 +117,7 @@ pub enum Source {
 impl Wanted {
     /// The source that the flags describe. Prints an error if they are invalid.
     pub fn source(&self) -> Result<Source, Status> {
-        self.warn_of_ignored_flags();
+        self.refuse_idle_flags()?;
         match &self.file {
             None if self.catalogue => Ok(Source::Catalogue { any_rules: self.any_rules }),
             Some(name) if self.chaos.is_none() && protocol_names::meant_by(name).is_some() => {
@@ -138,12 +133,25 @@ impl Wanted {
     }
 
     /// Clap does not enforce `requires` when the required argument conflicts with a given one.
-    pub fn warn_of_ignored_flags(&self) {
+    pub fn refuse_idle_flags(&self) -> Result<(), Status> {
         if self.any_rules && !self.catalogue {
-            warn_ignored("--any-rules", "it applies only to --catalogue");
+            return Err(refuse_flag("--any-rules", "it applies only to --catalogue"));
         }
         if self.chaos.is_some() && self.file.is_none() {
-            warn_ignored("--chaos", "it adds faults only to a scenario file");
+            return Err(refuse_flag("--chaos", "it adds faults only to a scenario file"));
+        }
+        Ok(())
+    }
+
+    /// Which claims a run of the source must meet. Prints an error if a flag cannot apply to it.
+    pub fn scrutiny(&self, source: &Source) -> Result<Scrutiny, Status> {
+        let why = "it applies only to a scenario file";
+        match source {
+            Source::Text(_) if self.no_expect => Ok(Scrutiny::AllButExpectations),
+            Source::Text(_) => Ok(Scrutiny::All),
+            _ if self.expect => Err(refuse_flag("--expect", why)),
+            _ if self.no_expect => Err(refuse_flag("--no-expect", why)),
+            _ => Ok(Scrutiny::Promises),
         }
     }
 

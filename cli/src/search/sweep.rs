@@ -3,22 +3,19 @@
 
 use crate::search::found::{Failure, Found, Notes, check_of};
 use crate::search::progress::Progress;
-use crate::search::seeds::{
-    ALL, Seeds, Shard, Source, Wanted, seeds, shard, warn_of_unsettled_action,
-};
+use crate::search::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
 use crate::shared::arguments::threads;
 use crate::shared::errors;
 use crate::shared::guests;
-use crate::shared::input;
-use crate::shared::output::{self, counted, out, plain, print_json, warn_ignored};
+use crate::shared::output::{self, counted, out, plain, print_json, refuse_flag};
 use crate::shared::shrink::{shrink, shrink_line};
 use crate::shared::status::{Judged, Status};
 use happens_before::explore::{
-    CheckCounts, CrossChecks, HANGING_DISK, HEADINGS, Report, Tally, count_ignored_expectations,
-    judge_among, skipped_by_sweep, without_ignored_expectations,
+    CheckCounts, CrossChecks, HEADINGS, Report, Scrutiny, Tally, judge_among, skipped_by_sweep,
+    without_ignored_expectations,
 };
-use happens_before::language::{Span, check_called, parse};
-use happens_before::run::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion};
+use happens_before::language::{Span, parse};
+use happens_before::run::{Claim, ClaimKind, ClaimStatus, Conclusion};
 use happens_before_maelstrom::DECLARATIONS;
 use happens_before_test::{link, link_note, parallel};
 use serde::Serialize;
@@ -54,9 +51,6 @@ pub struct Arguments {
     /// Concatenate the shard files to get the full result.
     #[arg(long, value_name = "FILE", conflicts_with = "first")]
     resume: Option<PathBuf>,
-    /// Judge the scenario's `expect` lines under every seed. Otherwise they are ignored.
-    #[arg(long)]
-    expect: bool,
     /// Fail if a possible event or fault never happened, or if a check was never judged.
     #[arg(long)]
     require_coverage: bool,
@@ -83,6 +77,7 @@ struct Summary {
     exercised: BTreeMap<&'static str, BTreeMap<String, u64>>,
     missing: Vec<String>,
     never_judged: Vec<NeverJudged>,
+    open_lines: Vec<OpenLine>,
     unknown: Vec<u64>,
     failures: Vec<Failure>,
 }
@@ -95,43 +90,49 @@ struct NeverJudged {
     reason: String,
 }
 
-impl Arguments {
-    /// Whether there are so many shards that this one gets no seed.
-    pub fn has_no_seed(&self) -> bool {
-        self.shard.unwrap_or(ALL).which > self.seeds.to - self.seeds.from
-    }
+/// A line of the scenario that no run has judged or carried out, or that a run has left undecided.
+#[derive(Serialize)]
+struct OpenLine {
+    line: String,
+    reason: String,
+}
 
-    /// The shard to play. Warns if it is empty.
-    fn shard(&self) -> Shard {
+impl Arguments {
+    /// The shard to play. Prints an error if there are so many that it gets no seed.
+    fn shard(&self) -> Result<Shard, Status> {
         let (Seeds { from, to }, shard) = (self.seeds, self.shard.unwrap_or(ALL));
-        if self.has_no_seed() {
-            let Shard { which, of } = shard;
+        let Shard { which, of } = shard;
+        if which > to - from {
             eprintln!(
-                "warning: shard {which}/{of} gets none of the seeds {from}..{to}, so nothing is run"
+                "error: shard {which}/{of} gets none of the seeds {from}..{to}, so the result is \
+                 unknown. Use more seeds or fewer shards."
             );
+            return Err(Status::Unknown);
         }
-        shard
+        Ok(shard)
     }
 }
 
 /// Prints every seed's scenario, and judges nothing.
 pub fn print(arguments: &Arguments) -> Status {
-    let source = match arguments.wanted.source() {
-        Ok(source) => source,
-        Err(status) => return status,
-    };
-    let seeds = arguments.seeds.of_shard(arguments.seeds, arguments.shard());
+    let (source, shard) =
+        match arguments.wanted.source().and_then(|it| Ok((it, arguments.shard()?))) {
+            Ok(both) => both,
+            Err(status) => return status,
+        };
+    let seeds = arguments.seeds.of_shard(arguments.seeds, shard);
     let unused = [
         ("--first", arguments.first),
         ("--threads", arguments.threads.is_some()),
         ("--resume", arguments.resume.is_some()),
         ("--no-shrink", arguments.no_shrink),
         ("--json", arguments.json),
-        ("--expect", arguments.expect),
+        ("--expect", arguments.wanted.expect),
+        ("--no-expect", arguments.wanted.no_expect),
         ("--require-coverage", arguments.require_coverage),
     ];
-    for (flag, _) in unused.into_iter().filter(|(_, is_given)| *is_given) {
-        warn_ignored(flag, "--print only prints the scenarios");
+    if let Some((flag, _)) = unused.into_iter().find(|(_, is_given)| *is_given) {
+        return refuse_flag(flag, "--print only prints the scenarios");
     }
     seeds.take_while(|_| !output::is_closed()).for_each(|seed| out!("{}", source.text(seed)));
     Status::Done
@@ -140,17 +141,15 @@ pub fn print(arguments: &Arguments) -> Status {
 /// Plays every seed.
 pub fn run(arguments: &Arguments) -> Judged {
     let source = arguments.wanted.source()?;
-    let (Seeds { from, to }, shard) = (arguments.seeds, arguments.shard());
-    warn_of_expectations(&source, arguments);
-    if let Source::Text(text) = &source {
-        warn_of_unsettled_action(text);
-    }
+    let scrutiny = arguments.wanted.scrutiny(&source)?;
+    let (Seeds { from, to }, shard) = (arguments.seeds, arguments.shard()?);
     let notes = Notes::open(arguments.resume.as_deref(), &identity(&source, arguments));
     let (notes, threads) = (notes.ok_or(Status::Unreadable)?, threads(arguments.threads));
+    let play = |seed, found: &mut Found| play(seed, &source, scrutiny, arguments, found);
     let mut found =
-        play_all(shard, &source, arguments, notes, threads).ok_or(Status::Unreadable)?;
+        play_all(shard, &source, arguments, notes, threads, play).ok_or(Status::Unreadable)?;
     if !arguments.no_shrink {
-        shrink_some(&mut found, &source, judges_expectations(&source, arguments), threads);
+        shrink_some(&mut found, &source, scrutiny == Scrutiny::All, threads);
     }
     let planted = !arguments.wanted.bug.is_empty() || arguments.wanted.any_rules;
     // A handful of random runs need not reach everything.
@@ -159,7 +158,11 @@ pub fn run(arguments: &Arguments) -> Judged {
     let never_judged: Vec<NeverJudged> = (found.tally.never_judged())
         .map(|(check, it)| NeverJudged { check: check.to_string(), reason: it.reason.clone() })
         .collect();
-    let mut claims = claims(&found, &source, arguments);
+    let mut claims = found.tally.claims(!found.failures.is_empty(), !found.unknown.is_empty());
+    if let Source::Text(text) = &source {
+        claims
+            .append(parse(text, DECLARATIONS).map_or_default(|it| skipped_by_sweep(&it, scrutiny)));
+    }
     if arguments.require_coverage && missing.len() + never_judged.len() > 0 {
         claims.push(Claim::new(ClaimKind::Check, "--require-coverage", ClaimStatus::Violated));
     }
@@ -179,6 +182,9 @@ pub fn run(arguments: &Arguments) -> Judged {
         exercised: HEADINGS.iter().map(|heading| (*heading, named(heading))).collect(),
         missing,
         never_judged,
+        open_lines: (found.tally.lines().filter(|it| it.conclusion() == Conclusion::Unknown))
+            .map(|Claim { name, reason, .. }| OpenLine { line: name, reason })
+            .collect(),
         unknown: found.unknown,
         failures: found.failures,
     };
@@ -190,60 +196,15 @@ pub fn run(arguments: &Arguments) -> Judged {
     Ok(claims)
 }
 
-/// What the runs have judged, what the sweep skips, and the claim that every run passes.
-fn claims(found: &Found, source: &Source, arguments: &Arguments) -> Claims {
-    let mut claims = found.tally.claims();
-    let status = match found {
-        _ if !found.failures.is_empty() => ClaimStatus::Violated,
-        _ if !found.unknown.is_empty() => ClaimStatus::Unknown,
-        _ if found.tally.runs == 0 => ClaimStatus::NotJudged,
-        _ => ClaimStatus::Holds,
-    };
-    claims.push(Claim::new(ClaimKind::Check, "Every run passes", status).asked());
-    if let Source::Text(text) = source
-        && let (Ok(scenario), Some(declaration)) =
-            (parse(text, DECLARATIONS), input::declaration_of(text))
-    {
-        claims.append(skipped_by_sweep(&scenario, declaration, arguments.expect));
-    }
-    claims
-}
-
-/// The text by which a resume file recognises its sweep: the first scenario. Released versions
-/// generated it without hanging disks, and their files must still match.
+/// The text by which a resume file recognises its sweep: the first scenario, and how it is judged.
 fn identity(source: &Source, arguments: &Arguments) -> String {
     let text = source.text(arguments.seeds.from);
-    let is_random = matches!(source, Source::Random { .. });
-    let lines = text.split_inclusive('\n').filter(|it| !(is_random && it.contains(HANGING_DISK)));
     // The results of one build of a module say nothing about the next.
     let module =
         guests::module_in(&text).and_then(|(_, it)| guests::read_module(it.path.as_ref()).ok());
-    let module = module.map(|bytes| bytes.escape_ascii().to_string());
-    let expect = judges_expectations(source, arguments).then_some("--expect");
-    lines.chain(expect).chain(module.as_deref()).collect()
-}
-
-fn judges_expectations(source: &Source, arguments: &Arguments) -> bool {
-    arguments.expect && matches!(source, Source::Text(_))
-}
-
-fn warn_of_expectations(source: &Source, arguments: &Arguments) {
-    match source {
-        Source::Text(text) if !arguments.expect => {
-            let ignored =
-                parse(text, DECLARATIONS).map_or_default(|it| count_ignored_expectations(&it));
-            if ignored > 0 {
-                let lines = counted(ignored as u64, "`expect` line");
-                eprintln!(
-                    "warning: this sweep ignores the scenario's {lines}. Add --expect to judge \
-                     expectations under every seed."
-                );
-            }
-        }
-        Source::Text(_) => {}
-        _ if arguments.expect => warn_ignored("--expect", "it applies only to a scenario file"),
-        _ => {}
-    }
+    let module = module.map_or_default(|bytes| bytes.escape_ascii().to_string());
+    let flag = if arguments.wanted.no_expect { "--no-expect" } else { "" };
+    [&text, flag, &module].concat()
 }
 
 /// Threads take chunks of seeds until none is left. Returns `None` if the resume file fails.
@@ -253,6 +214,7 @@ fn play_all(
     arguments: &Arguments,
     notes: Notes,
     threads: usize,
+    play: impl Fn(u64, &mut Found) + Sync,
 ) -> Option<Found> {
     let whole = arguments.seeds;
     let runs = (whole.to - whole.from).saturating_sub(shard.which - 1).div_ceil(shard.of);
@@ -265,10 +227,7 @@ fn play_all(
             let next = pieces.lock().ok().and_then(|mut pieces| pieces.next());
             let Some(piece) = next else { return };
             let known = all.lock().ok().and_then(|all| all.1.of_piece(piece, shard));
-            // Older resume files have no verdict counts, which `--require-coverage` needs.
-            let known = known
-                .filter(|it| !arguments.require_coverage || it.tally.checks().next().is_some());
-            if let Some(known) = known.map(|known| with_current_check_names(known, source))
+            if let Some(known) = known
                 && let Ok(mut all) = all.lock()
             {
                 all.2.known(known.tally.runs);
@@ -278,7 +237,7 @@ fn play_all(
             let mut mine = Found::default();
             for seed in piece.of_shard(whole, shard) {
                 let failed = mine.failures.len();
-                play(seed, source, arguments, &mut mine);
+                play(seed, &mut mine);
                 let failed = (mine.failures.len() - failed) as u64;
                 if let Ok(mut all) = all.lock() {
                     all.2.done(failed > 0);
@@ -305,18 +264,6 @@ fn play_all(
     (!broken.into_inner()).then_some(found)
 }
 
-/// A resume file may be older than a check's name. Failures are grouped and reported by that name.
-fn with_current_check_names(mut found: Found, source: &Source) -> Found {
-    for failure in &mut found.failures {
-        if let Some(declaration) = input::declaration_of(&source.text(failure.seed))
-            && let Some(check) = check_called(declaration, &failure.check)
-        {
-            failure.check = declaration.checks[check].plain.to_string();
-        }
-    }
-    found
-}
-
 /// Shrinks the first failing run of each check, and the first in which only a line fails.
 fn shrink_some(found: &mut Found, source: &Source, expects: bool, threads: usize) {
     let mut checks: Vec<String> = Vec::new();
@@ -341,16 +288,15 @@ fn shrink_some(found: &mut Found, source: &Source, expects: bool, threads: usize
     }
 }
 
-fn play(seed: u64, source: &Source, arguments: &Arguments, found: &mut Found) {
+fn play(seed: u64, source: &Source, scrutiny: Scrutiny, arguments: &Arguments, found: &mut Found) {
     let text = source.text(seed);
-    let expects = judges_expectations(source, arguments);
     let cross_checks = CrossChecks::of_seed(seed, source.is_random());
-    match judge_among(&text, cross_checks, expects, guests::protocols_for(&text)) {
+    match judge_among(&text, cross_checks, scrutiny, guests::protocols_for(&text)) {
         Ok(report) => {
             found.tally.merge(&report.tally);
             let has_random_bugs = matches!(source, Source::Catalogue { any_rules: true });
             let may_be = has_random_bugs && report.disagreements.is_empty();
-            if !report.holds() && !may_be {
+            if report.has_failed() && !may_be {
                 let check = check_of(&text, &report);
                 found.failures.push(failure(seed, &report, check, arguments));
             } else if report.unknown {
@@ -467,14 +413,18 @@ fn report(summary: &Summary, tally: &Tally) -> String {
     for NeverJudged { check, reason } in &summary.never_judged {
         let _ = writeln!(out, "\nnot judged in any run: {check} ({reason})");
     }
-    let is_line = |it: &&Claim| it.kind != ClaimKind::Check && !it.status.is_judged();
-    for Claim { name, reason, .. } in tally.claims().iter().filter(is_line) {
-        let _ = writeln!(out, "\nnot judged in any run: {} ({})", plain(name), plain(reason));
+    for OpenLine { line, reason } in &summary.open_lines {
+        let _ = writeln!(
+            out,
+            "\nthe result is unknown because of “{}”: {}",
+            plain(line),
+            plain(reason)
+        );
     }
     for (check, counts) in tally.checks().filter(|it| it.1.too_early > 0 && it.1.holds > 0) {
         let _ = writeln!(out, "\n{check}: {}", verdicts_of(counts));
     }
-    for seed in summary.unknown.iter().take(PRINTED) {
+    for seed in summary.unknown.iter().take(PRINTED).filter(|_| summary.open_lines.is_empty()) {
         let _ = writeln!(
             out,
             "\nseed {seed}: unknown, because a budget ran out or the run ended too early to decide a check"

@@ -4,7 +4,7 @@
 use crate::check::Judgement;
 use crate::declare::CheckKind;
 use crate::language::{Expectation, Kind, Property, Scenario};
-use crate::run::{Claim, ClaimKind, ClaimStatus, Verdict, VerdictStatus, why_switched_off};
+use crate::run::{Claim, ClaimKind, ClaimStatus, why_switched_off};
 use crate::world::World;
 use alloc::string::{String, ToString};
 
@@ -45,17 +45,16 @@ impl CheckCounts {
     }
 
     /// The verdict on a scenario's line in one run.
-    pub(super) fn of_line(verdict: &Verdict) -> CheckCounts {
-        let reason = verdict.reason().to_string();
-        CheckCounts::of(match verdict.status() {
-            VerdictStatus::Violated => {
-                return CheckCounts { violated: 1, ..CheckCounts::default() };
+    pub(super) fn of_claim(claim: &Claim) -> CheckCounts {
+        let (none, reason) = (CheckCounts::default(), claim.reason.clone());
+        match claim.status {
+            ClaimStatus::Violated | ClaimStatus::ViolatedAsExpected => {
+                CheckCounts { violated: 1, ..none }
             }
-            VerdictStatus::Holds => Judgement::Holds(reason),
-            VerdictStatus::NotJudged => Judgement::NotJudged(reason),
-            VerdictStatus::NotDue => Judgement::TooEarly(reason),
-            VerdictStatus::Unknown => Judgement::Unknown(reason),
-        })
+            ClaimStatus::Holds => CheckCounts { holds: 1, ..none },
+            ClaimStatus::Unknown => CheckCounts { unknown: 1, reason, ..none },
+            _ => CheckCounts { not_judged: 1, reason, ..none },
+        }
     }
 
     pub(super) fn merge(&mut self, other: &CheckCounts) {

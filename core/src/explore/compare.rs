@@ -2,6 +2,7 @@
 //! reports what each costs. It does not rank them.
 
 use super::check_counts::is_about_a_check;
+use crate::declare::Family;
 use crate::language::{Diagnostic, Kind, Property, Scenario, set_seed};
 use crate::protocols::Registered;
 use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Counts, Run, Verdict};
@@ -77,10 +78,9 @@ impl Comparison {
             for &seed in seeds {
                 let run = Comparison::run(&original, declaration.name, seed)?;
                 let claims = run.claims_in_comparison(original.parsed());
-                let is_undecided = claims.iter().any(|it| it.conclusion() == Conclusion::Unknown);
                 column.runs += 1;
                 column.violated += u32::from(claims.conclusion() == Conclusion::Violated);
-                column.unknown += u32::from(is_undecided || !claims.doubts().is_empty());
+                column.unknown += u32::from(claims.is_undecided());
                 counts.push(run.counts());
                 all.merge(claims);
             }
@@ -118,6 +118,11 @@ impl Run {
             | Kind::Never(Property::Field { field, .. }) => {
                 self.declaration().name == original.protocol() || self.has_field(field)
             }
+            Kind::Always(Property::NoLeader) | Kind::Never(Property::Leader(_)) => {
+                let mut states = self.declaration().states.iter();
+                self.declaration().name == original.protocol()
+                    || states.any(|state| state.family == Family::Leads)
+            }
             line => matches!(line, Kind::Always(_) | Kind::Never(_)),
         };
         let is_judged = |verdict: &Verdict| {
@@ -126,6 +131,8 @@ impl Run {
         };
         let verdicts: Vec<Verdict> = self.verdicts().into_iter().filter(is_judged).collect();
         let mut claims = self.claims_of(&verdicts);
+        // The faults that `chaos` draws may have been written out as lines, which need have no effect.
+        claims.retain(|it| it.kind != ClaimKind::Action || it.status == ClaimStatus::Unknown);
         // A line that demands a check is listed too, so that a report can say if it was not judged.
         for verdict in verdicts.iter().filter(|it| it.line > 0 && !it.formal.is_empty()) {
             let line = self.parsed().statements[verdict.line as usize - 1].kind.to_string();

@@ -40,9 +40,7 @@ pub use catalogue::{chaos_run, chaos_text, random_bugs};
 pub use check_counts::CheckCounts;
 pub use compare::{Column, Comparison, side_by_side};
 pub use freeze::{Frozen, freeze};
-#[doc(hidden)]
-pub use generate::HANGING_DISK;
-pub use generate::{System, Trial, random_run, random_text, random_text_of};
+pub use generate::{HANGING_DISK, System, Trial, random_run, random_text, random_text_of};
 pub use live::liveness_test;
 pub use promises::{promises, promises_under};
 pub use reference_checker::ReferenceChecker;
@@ -54,7 +52,7 @@ pub use survey::{
     system_text,
 };
 pub use sweep::{
-    CrossChecks, Report, STEPS_MAX, count_ignored_expectations, judge_among, judge_expectations,
-    judge_run, skipped_by_sweep, without_ignored_expectations,
+    CrossChecks, Report, STEPS_MAX, Scrutiny, judge_among, judge_run, skipped_by_sweep,
+    without_ignored_expectations,
 };
 pub use tally::{Count, Counter, HEADINGS, Tally};

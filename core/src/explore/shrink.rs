@@ -17,7 +17,7 @@ use crate::declare::CheckKind;
 use crate::language::*;
 use crate::language::{Diagnostic, check_called, check_words, parse};
 use crate::protocols::{PROTOCOLS, Registered};
-use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, PLAY_US, read, world_of};
+use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, PLAY_US, Played, read, world_of};
 use crate::world::World;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -453,6 +453,10 @@ pub fn claims_with_seed(scenario: &Scenario, protocol: &Registered, seed: u64) -
     }
     if world.kernel.steps >= super::STEPS_MAX || world.is_overloaded() {
         claims.doubt("a run reached a limit");
+    }
+    let played = Played { scenario: &scenario, world: &world };
+    for why in scenario.lines().filter_map(|(line, kind)| played.mistake(line, kind)) {
+        claims.doubt(why);
     }
     claims.skip_lines(&scenario, "the search judges only checks", |line| !is_about_a_check(line));
     claims

@@ -2,17 +2,19 @@
 //! it exercised. Some seeds also get slower cross-checks: a linearizability search over the whole
 //! history, a second run, or the brute-force reference checker.
 
-use super::check_counts::{CheckCounts, is_about_a_check};
+use super::check_counts::is_about_a_check;
 use super::live::STILL_HANGS;
 use super::promises::promises;
 use super::reference_checker::ReferenceChecker;
 use super::tally::{Counter, Tally};
-use crate::check::{Judgement, Verdict, Violation};
+use crate::check::{Verdict, Violation};
 use crate::declare::{CheckKind, Declaration};
 use crate::language::Diagnostic;
 use crate::language::{Expectation, Kind, Property, Scenario, check_index};
 use crate::protocols::{PROTOCOLS, Registered};
-use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, Judge, read, why_switched_off, world_of};
+use crate::run::{
+    Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Judge, LineEffects, Played, read, world_of,
+};
 use crate::view::Status;
 use crate::world::{LineClass, TraceEvent, TraceEventKind, World};
 use alloc::format;
@@ -24,6 +26,9 @@ pub const STEPS_MAX: u64 = 5_000_000;
 
 /// How many state-machine steps the linearizability search over a whole history may take.
 const SEARCH_STEPS_MAX: u64 = 2_000_000;
+
+/// Why a search does not judge an `expect` line.
+pub(super) const NO_EXPECT: &str = "--no-expect leaves them out";
 
 /// Which cross-checks a run gets, besides the protocol's own checks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -54,12 +59,25 @@ impl CrossChecks {
     }
 }
 
+/// Which claims of a scenario a run must meet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scrutiny {
+    /// For a generated scenario: the checks that the protocol promises for it, its `always` and
+    /// `never` lines, and the progress that a liveness test demands.
+    Promises,
+    /// Those, every other check unless the scenario expects it to be violated, and the effects of its
+    /// lines. Only its `expect` lines are left out.
+    AllButExpectations,
+    /// Everything that [`Run::claims`](crate::run::Run::claims) judges.
+    All,
+}
+
 /// The result of one run of a sweep.
 #[derive(Clone, Debug, Default)]
 pub struct Report {
     /// The run's digest, as 16 hexadecimal digits.
     pub digest: String,
-    /// Violations of promised checks. The run stops at the first step that has any.
+    /// Violations that fail the run. It stops at the first step that has any.
     pub violations: Vec<Violation>,
     /// Violations that do not fail the run, because the check is not promised for this scenario or
     /// the scenario expects them.
@@ -68,53 +86,45 @@ pub struct Report {
     pub broken: Vec<String>,
     /// A description of each cross-check that failed.
     pub disagreements: Vec<String>,
-    /// A budget ran out, or an expectation that counts was still open at the end.
+    /// A budget ran out, or a claim that counts could not be decided.
     pub unknown: bool,
     /// What the run exercised.
     pub tally: Tally,
 }
 
 impl Report {
-    /// Whether the run passed: no promised check, line or cross-check failed.
+    /// Whether a check, a line or a cross-check has failed.
+    pub fn has_failed(&self) -> bool {
+        !(self.violations.is_empty() && self.broken.is_empty() && self.disagreements.is_empty())
+    }
+
+    /// Whether the run has passed: nothing has failed, and nothing that counts lacks a verdict.
     pub fn holds(&self) -> bool {
-        self.violations.is_empty() && self.broken.is_empty() && self.disagreements.is_empty()
+        self.tally.claims(self.has_failed(), self.unknown).conclusion() == Conclusion::Holds
     }
 }
 
-/// Runs a scenario to its end or its first violation. It ignores `expect` lines, which are usually
-/// written for one seed, except `expect progress within TIME of core`. See [`judge_expectations`].
+/// Plays a generated scenario to its end or its first violation, and judges its
+/// [promises](Scrutiny::Promises).
 ///
 /// # Errors
 /// The scenario is invalid.
 pub fn judge_run(text: &str, cross_checks: CrossChecks) -> Result<Report, Vec<Diagnostic>> {
-    judge_among(text, cross_checks, false, PROTOCOLS)
+    judge_among(text, cross_checks, Scrutiny::Promises, PROTOCOLS)
 }
 
-/// Like [`judge_run`], but the scenario's `expect` lines must be met too. A violation that the
-/// scenario expects is no failure.
-///
-/// # Errors
-/// The scenario is invalid.
-pub fn judge_expectations(
-    text: &str,
-    cross_checks: CrossChecks,
-) -> Result<Report, Vec<Diagnostic>> {
-    judge_among(text, cross_checks, true, PROTOCOLS)
-}
-
-/// [`judge_expectations`] if `expects` is true, or else [`judge_run`], for a scenario that names one
-/// of these protocols.
+/// Like [`judge_run`], for any scenario that names one of these protocols.
 ///
 /// # Errors
 /// The scenario is invalid.
 pub fn judge_among(
     text: &str,
     cross_checks: CrossChecks,
-    expects: bool,
+    scrutiny: Scrutiny,
     protocols: &[Registered],
 ) -> Result<Report, Vec<Diagnostic>> {
     let (scenario, protocol) = read(text, protocols)?;
-    let play = |cross_checks| play(&scenario, &protocol, cross_checks, expects);
+    let play = |cross_checks| play(&scenario, &protocol, cross_checks, scrutiny);
     let mut report = play(cross_checks);
     if cross_checks.twice {
         let again = play(CrossChecks { twin: false, search: false, ..cross_checks });
@@ -133,8 +143,9 @@ fn play(
     scenario: &Scenario,
     protocol: &Registered,
     cross_checks: CrossChecks,
-    expects: bool,
+    scrutiny: Scrutiny,
 ) -> Report {
+    let (expects, is_written) = (scrutiny == Scrutiny::All, scrutiny != Scrutiny::Promises);
     let mut world = world_of(scenario, protocol);
     let judged = if expects { scenario.clone() } else { without_ignored_expectations(scenario) };
     let mut judge = Judge::new(&judged, protocol.declaration, &world);
@@ -145,15 +156,18 @@ fn play(
     let has_reference = cross_checks.twin && hints.is_some_and(|hints| hints.reference_checker);
     let mut reference = has_reference.then(|| ReferenceChecker::new(world.kernel.servers));
     let counted: Vec<bool> = (0..protocol.declaration.checks.len())
-        .map(|check| promises(scenario, protocol.declaration, check) && !judge.expects(check))
+        .map(|check| is_counted(check, scenario, protocol.declaration, scrutiny))
         .collect();
     // The search is needed only if linearizability is promised.
     let promises_linearizability = protocol.declaration.checks.iter().zip(&counted);
     let promises_linearizability = promises_linearizability
         .filter(|(check, _)| check.kind() == CheckKind::Linearizability)
         .any(|(_, &c)| c);
-    let is_counted = |check: u8| counted[usize::from(check)];
-    let counts = |violation: &&Violation| is_counted(violation.check);
+    let fails = |violation: &Violation, judge: &Judge, world: &World| {
+        let check = usize::from(violation.check);
+        counted[check] && !judge.is_expected(check, world)
+    };
+    let mut effects = LineEffects::default();
     let mut disagreements = Vec::new();
     let mut events: Vec<TraceEvent> = Vec::new();
     let end_us = scenario.length_us();
@@ -162,6 +176,10 @@ fn play(
         events.clear();
         core::mem::swap(&mut events, &mut world.kernel.out);
         events.iter().for_each(|event| counter.take(event));
+        if is_written {
+            let ids = world.kernel.events - events.len() as u32..;
+            ids.zip(&events).for_each(|(id, event)| effects.observe(id, event));
+        }
         if !judge.is_empty() {
             judge.after(&events, &world);
             // Only lines count here: a violated check that is not promised does not end the run.
@@ -171,7 +189,7 @@ fn play(
             disagreements.extend(compare_checkers(reference, &world, &events));
         }
         let hit_limit = world.kernel.steps >= STEPS_MAX || world.is_overloaded();
-        let violated = world.violations().iter().any(|violation| counts(&violation));
+        let violated = world.violations().iter().any(|it| fails(it, &judge, &world));
         if hit_limit || broken || violated || !disagreements.is_empty() {
             break hit_limit;
         }
@@ -196,20 +214,30 @@ fn play(
     }
     let verdicts = judge.verdicts(if has_ended { end_us } else { world.kernel.now_us }, &world);
     let lines = || verdicts.iter().filter(|verdict| verdict.line > 0);
-    // A generated run may end before the deadline of its own demand for progress.
-    let is_open = |claim: Claim| {
-        claim.status == ClaimStatus::Unknown && (expects || claim.kind == ClaimKind::Invariant)
-    };
-    let has_open_line = has_ended && lines().any(|it| is_open(Claim::of_verdict(it, true)));
     let mut tally = counter.tally(scenario, &world, cross_checks.random);
-    if !cross_checks.random {
-        let own = lines().filter(|verdict| verdict.formal.is_empty());
-        tally.lines = own.map(|it| (it.plain.clone(), CheckCounts::of_line(it))).collect();
-    }
-    let is_unknown = |check: u8| {
-        is_counted(check) && matches!(world.last_judgement(check), Judgement::Unknown(_))
+    let is_undecided = |verdict: &crate::run::Verdict| {
+        let claim = Claim::of_verdict(verdict, has_ended);
+        let mut checks = protocol.declaration.checks.iter().zip(&counted);
+        let counts = match claim.kind {
+            _ if is_written => true,
+            ClaimKind::Check => checks.any(|(check, &counts)| counts && check.plain == claim.name),
+            // A generated run may end before the deadline of its own demand for progress.
+            kind => kind == ClaimKind::Invariant,
+        };
+        counts && claim.status == ClaimStatus::Unknown
     };
-    let has_unknown_check = (0..protocol.declaration.checks.len() as u8).any(is_unknown);
+    let mut unknown = hit_limit || verdicts.iter().any(is_undecided);
+    if is_written {
+        for verdict in lines() {
+            let text = scenario.statements[verdict.line as usize - 1].kind.to_string();
+            let claim = Claim::of_verdict(verdict, has_ended);
+            tally.add_line(Claim { kind: ClaimKind::of_line(&text), name: text, ..claim });
+        }
+        for (_, claim) in (Played { scenario, world: &world }).claims(&effects, end_us) {
+            unknown |= claim.status == ClaimStatus::Unknown;
+            tally.add_line(claim);
+        }
+    }
     let is_excused = |line: u32| {
         let kind = scenario.statements.get(line as usize - 1).map(|it| &it.kind);
         let is_of_core = matches!(kind, Some(Kind::Expect(Expectation::Within(.., event))) if event.name == "core");
@@ -219,13 +247,15 @@ fn play(
         let why = judge.reason_at(verdict.line);
         why.map_or(verdict.plain.clone(), |why| format!("{}: {why}", verdict.plain))
     });
+    let (violations, beyond) =
+        world.violations().iter().cloned().partition(|it| fails(it, &judge, &world));
     Report {
         digest: format!("{:016x}", world.kernel.digest_value()),
-        violations: world.violations().iter().filter(counts).cloned().collect(),
-        beyond: world.violations().iter().filter(|v| !counts(v)).cloned().collect(),
+        violations,
+        beyond,
         broken: unmet.collect(),
         disagreements,
-        unknown: hit_limit || has_unknown_check || has_open_line,
+        unknown,
         tally,
     }
 }
@@ -238,39 +268,32 @@ fn has_lost_a_service(world: &World) -> bool {
     services.any(|node| node.effective_status() == Status::Down && !node.disk.rotten.is_empty())
 }
 
-/// How many `expect` lines of a scenario [`judge_run`] ignores.
-pub fn count_ignored_expectations(scenario: &Scenario) -> usize {
-    let is_ignored = is_ignored_in(scenario);
-    scenario.lines().filter(|(_, kind)| is_ignored(kind)).count()
+/// Whether a violation of this check fails a run, unless an `expect` line that is judged expects it.
+fn is_counted(
+    check: usize,
+    scenario: &Scenario,
+    declaration: &Declaration,
+    scrutiny: Scrutiny,
+) -> bool {
+    let expects_it = |(_, line): (u32, &Kind)| {
+        matches!(line, Kind::Expect(Expectation::Violated(name, _))
+            if check_index(declaration, name) == Some(check))
+    };
+    let is_expected = scenario.lines().any(expects_it);
+    match scrutiny {
+        Scrutiny::All => !is_expected,
+        Scrutiny::AllButExpectations if !is_expected => true,
+        _ => promises(scenario, declaration, check),
+    }
 }
 
-/// The claims that fail no run of a sweep of this scenario: its goals, the checks that the protocol does
-/// not promise for it and, unless the sweep `expects`, the `expect` lines that [`judge_run`] ignores.
-pub fn skipped_by_sweep(
-    scenario: &Scenario,
-    declaration: &'static Declaration,
-    expects: bool,
-) -> Claims {
+/// The claims that fail no run of a sweep of this scenario: its goals and, if the user wants that,
+/// its `expect` lines.
+pub fn skipped_by_sweep(scenario: &Scenario, scrutiny: Scrutiny) -> Claims {
     let (is_ignored, mut claims) = (is_ignored_in(scenario), Claims::default());
-    let is_about = |line: &Kind, check: usize| {
-        let name = line.check_name().filter(|_| is_about_a_check(line));
-        name.and_then(|name| check_index(declaration, name)) == Some(check)
-    };
-    let is_demanded = |check: usize| {
-        scenario.lines().any(|(_, line)| is_about(line, check) && (expects || !is_ignored(line)))
-    };
-    let is_on = |check: usize| why_switched_off(scenario, declaration, check).is_none();
-    let is_promised = |check: usize| is_on(check) && promises(scenario, declaration, check);
-    for (index, check) in declaration.checks.iter().enumerate() {
-        if is_on(index) && !is_promised(index) && !is_demanded(index) {
-            let claim = Claim::new(ClaimKind::Check, check.plain, ClaimStatus::Skipped);
-            claims.push(claim.because("not promised for these settings, so no run fails on it"));
-        }
-    }
-    let is_covered =
-        |line: &Kind| (0..declaration.checks.len()).any(|it| is_about(line, it) && is_promised(it));
-    let why = "an `expect` line need not hold with every seed";
-    claims.skip_lines(scenario, why, |line| !expects && is_ignored(line) && !is_covered(line));
+    let is_skipped =
+        |line: &Kind| scrutiny != Scrutiny::All && is_ignored(line) && !is_about_a_check(line);
+    claims.skip_lines(scenario, NO_EXPECT, is_skipped);
     claims.skip_lines(scenario, "", |line| matches!(line, Kind::Goal(_)));
     claims.skip_goals();
     claims
@@ -346,6 +369,13 @@ mod tests {
     use super::*;
     use crate::explore::random_text;
     use crate::test_seeds::random_seeds;
+
+    fn judge_expectations(
+        text: &str,
+        cross_checks: CrossChecks,
+    ) -> Result<Report, Vec<Diagnostic>> {
+        judge_among(text, cross_checks, Scrutiny::All, PROTOCOLS)
+    }
 
     #[test]
     fn correct_code_passes_every_cross_check() {

@@ -6,7 +6,7 @@ mod counter;
 pub use counter::Counter;
 
 use super::check_counts::CheckCounts;
-use crate::run::{Claim, ClaimKind, Claims};
+use crate::run::{Claim, ClaimKind, ClaimStatus, Claims};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -41,12 +41,12 @@ pub struct Tally {
     sizes: Vec<(u64, u64)>,
     /// By heading, then by name.
     rows: BTreeMap<String, BTreeMap<String, Count>>,
-    /// By the check's plain name. Resume files of release 0.1.0 lack them.
-    #[cfg_attr(feature = "serde", serde(default))]
+    /// By the check's plain name.
     checks: BTreeMap<String, CheckCounts>,
-    /// The same for the lines of a scenario that is not random, by their text.
-    #[cfg_attr(feature = "serde", serde(default, skip_serializing_if = "BTreeMap::is_empty"))]
-    pub(super) lines: BTreeMap<String, CheckCounts>,
+    /// The same for the expectations that a user has written, by their text.
+    lines: BTreeMap<String, CheckCounts>,
+    /// The same for the lines that ask for something, which hold where they have had their effect.
+    actions: BTreeMap<String, CheckCounts>,
 }
 
 /// The prefix of the rows that count the runs stopped by a limit.
@@ -68,6 +68,9 @@ impl Tally {
         }
         for (line, counts) in &other.lines {
             self.lines.entry(line.clone()).or_default().merge(counts);
+        }
+        for (line, counts) in &other.actions {
+            self.actions.entry(line.clone()).or_default().merge(counts);
         }
         for (heading, rows) in &other.rows {
             for (name, count) in rows {
@@ -91,6 +94,14 @@ impl Tally {
     /// Counts the verdicts on a check that only the caller judges.
     pub fn add_check(&mut self, name: &str, counts: &CheckCounts) {
         self.checks.entry(name.to_string()).or_default().merge(counts);
+    }
+
+    /// Counts what has become of a line that the user has written.
+    #[doc(hidden)]
+    pub fn add_line(&mut self, claim: Claim) {
+        let all = if claim.kind == ClaimKind::Action { &mut self.actions } else { &mut self.lines };
+        let counts = CheckCounts::of_claim(&claim);
+        all.entry(claim.name).or_default().merge(&counts);
     }
 
     fn add(&mut self, heading: &'static str, name: &str, times: u64, enabled: bool) {
@@ -119,15 +130,44 @@ impl Tally {
         self.checks().filter(|(_, it)| it.runs() == self.runs && it.holds + it.violated == 0)
     }
 
-    /// What the runs have judged of each check and line. Whether a run failed or was undecided depends
-    /// on what the protocol promises there, so the caller adds that from each [`Report`](super::Report).
-    pub fn claims(&self) -> Claims {
-        let checks = self.checks.iter().map(|(name, counts)| counts.claim(name));
-        let lines = self.lines.iter().map(|(line, counts)| {
-            let claim = counts.claim(line);
-            Claim { kind: ClaimKind::of_line(line), ..claim }
-        });
-        checks.chain(lines).collect()
+    /// What the runs have judged of each check and line. A line needs a verdict in at least one run.
+    /// Whether any run `has_failed` or `is_unknown` comes from their [reports](super::Report).
+    #[doc(hidden)]
+    pub fn claims(&self, has_failed: bool, is_unknown: bool) -> Claims {
+        let status = match () {
+            _ if has_failed => ClaimStatus::Violated,
+            _ if is_unknown => ClaimStatus::Unknown,
+            _ if self.runs == 0 => ClaimStatus::NotJudged,
+            _ => ClaimStatus::Holds,
+        };
+        let whole = Claim::new(ClaimKind::Check, "Every run passes", status).asked();
+        self.checks
+            .iter()
+            .map(|(name, counts)| counts.claim(name))
+            .chain(self.lines())
+            .chain([whole])
+            .collect()
+    }
+
+    /// The claims of the lines that the user has written.
+    #[doc(hidden)]
+    pub fn lines(&self) -> impl Iterator<Item = Claim> {
+        let claim = |kind, line: &str, counts: &CheckCounts| {
+            let claim = Claim { kind, ..counts.claim(line).asked() };
+            match counts {
+                CheckCounts { unknown: 1.., violated: 0, .. } => {
+                    Claim { status: ClaimStatus::Unknown, ..claim }
+                }
+                // Of two equal lines, only one may have had an effect in any run.
+                _ if counts.not_judged >= self.runs => {
+                    Claim { status: ClaimStatus::NotJudged, ..claim }
+                }
+                _ => claim,
+            }
+        };
+        let lines =
+            self.lines.iter().map(move |(line, it)| claim(ClaimKind::of_line(line), line, it));
+        lines.chain(self.actions.iter().map(move |(line, it)| claim(ClaimKind::Action, line, it)))
     }
 
     /// The limits at which runs have stopped, such as "the limit of 4 MB of appended text".

@@ -4,7 +4,7 @@
 use super::diagram::Json;
 use super::measured::{Series, Totals};
 use crate::declare::Declaration;
-use crate::run::{Beat, CaptionPoint, FlagView, LineView, Verdict};
+use crate::run::{Beat, CaptionPoint, FlagView, LineView, Verdict, VerdictStatus};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -224,7 +224,13 @@ pub struct VerdictLine {
 
 impl From<Verdict> for VerdictLine {
     fn from(verdict: Verdict) -> VerdictLine {
-        let outcome = verdict.outcome();
+        // The format has four outcomes, and tells the other cases apart by the detail.
+        let outcome = match verdict.status() {
+            VerdictStatus::Holds => "Holds",
+            VerdictStatus::Violated => "Violated",
+            _ if verdict.is_undecided() => "Unknown",
+            _ => "Pending",
+        };
         let Verdict { plain, formal, detail, expected, line, fails, .. } = verdict;
         VerdictLine { plain, formal, outcome, detail, expected, line, fails }
     }

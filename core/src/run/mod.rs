@@ -21,7 +21,7 @@
 //!   they say otherwise.
 //! - The *head* is the furthest time that has been computed.
 //! - The *end* ([`Run::end_us`]) comes from the scenario's `end` line, if it has one. The cursor
-//!   never passes it. Without one, [`Run::finish`] stops after 10 s, or 5 s after a later line.
+//!   never passes it. Without one, [`Run::finish`] stops after 10 s, or 5 s after the last action if that is later.
 //!
 //! # Seeking
 //!
@@ -50,9 +50,8 @@
 //! | [`NotJudged`](VerdictStatus::NotJudged) | It does not apply, or nothing exercised it |
 //! | [`NotDue`](VerdictStatus::NotDue) | It is an expectation whose time has not come |
 //!
-//! A scenario may expect a violation, for example to demonstrate a bug. So use [`Verdict::fails`]
-//! to decide whether a run has failed. A run that has not failed may still be undecided:
-//! [`Run::claims`] says whether it has passed.
+//! A scenario may expect a violation, for example to demonstrate a bug. And a run without one may have
+//! shown nothing. So ask [`Run::claims`] whether a run has passed.
 //!
 //! # Limits
 //!
@@ -117,6 +116,7 @@ pub(crate) use explain::state_change::merge_fields;
 #[doc(hidden)]
 pub use explain::state_change::{FieldChange, StateChange};
 pub use judge::claims::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion};
+pub(crate) use judge::effects::Played;
 #[doc(hidden)]
 pub use judge::unjudged::why_switched_off;
 pub use judge::verdict::{Verdict, VerdictStatus};
@@ -136,6 +136,7 @@ pub use play::build::world_among;
 #[doc(hidden)]
 pub use play::checkpoints::BYTES_MAX;
 pub use play::cursor::Stop;
+pub(crate) use play::line_effects::LineEffects;
 #[doc(hidden)]
 pub use play::line_effects::{AppliedAction, Departure, FlagView, LineState, LineView};
 #[doc(hidden)]

@@ -3,7 +3,7 @@
 use happens_before_test::Harness;
 use happens_before_test::happens_before::kit::*;
 use happens_before_test::happens_before::protocols::echo::Echo;
-use happens_before_test::happens_before::run::{Run, Verdict, VerdictStatus};
+use happens_before_test::happens_before::run::{Conclusion, Run, Verdict, VerdictStatus};
 use happens_before_test::happens_before::world::{CommandOf, ConfigOf, MachineOf, ProcessOf};
 
 checks! {
@@ -74,7 +74,7 @@ fn verdict(run: &Run, plain: &str) -> Verdict {
 fn a_check_holds_only_for_what_it_has_examined() {
     let idle = verdict(&finished("end 1s\nexpect counted"), "Counted");
     assert_eq!((idle.status(), idle.reason()), (VerdictStatus::NotJudged, "no requests so far"));
-    assert_eq!((idle.outcome(), idle.fails), ("Holds", false));
+    assert_eq!(finished("end 1s\nexpect counted").claims().conclusion(), Conclusion::Unknown);
 
     let busy = verdict(&finished("client c1\nat 10ms c1 echo 1\nend 1s"), "Counted");
     assert_eq!((busy.status(), busy.reason()), (VerdictStatus::Holds, "1 request"));
@@ -83,14 +83,15 @@ fn a_check_holds_only_for_what_it_has_examined() {
 #[test]
 fn a_check_that_does_not_say_what_it_examined_is_not_judged() {
     let silent = verdict(&finished("end 1s"), "Silent");
-    assert_eq!((silent.status(), silent.outcome()), (VerdictStatus::NotJudged, "Holds"));
+    assert_eq!(silent.status(), VerdictStatus::NotJudged);
 }
 
 #[test]
 fn too_early_is_unknown_and_matters_only_if_the_check_is_expected() {
-    for (line, outcome) in [("", "Pending"), ("expect settled", "Unknown")] {
-        let settled = verdict(&finished(&format!("{NO_REPLY}end 500ms\n{line}")), "Settled");
-        assert_eq!((settled.status(), settled.outcome()), (VerdictStatus::Unknown, outcome));
+    for (line, conclusion) in [("", Conclusion::Holds), ("expect settled", Conclusion::Unknown)] {
+        let run = finished(&format!("{NO_REPLY}end 500ms\n{line}"));
+        assert_eq!(verdict(&run, "Settled").status(), VerdictStatus::Unknown);
+        assert_eq!(run.claims().conclusion(), conclusion);
     }
 }
 

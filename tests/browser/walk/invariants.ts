@@ -49,7 +49,7 @@ export function faultsOfAnswers({ session, view, time }: HappensBefore): Fault[]
   const coveredUs = session.lengthToAnswer();
   if (coveredUs < Math.min(shownUs, endUs ?? Infinity))
     faults.push({ kind: "an answer omits part of the run", detail: `it ends at ${coveredUs} µs` });
-  const goal = view.shownChecks.find((it) => it.state === "pending" && it.formal === "");
+  const goal = view.shownChecks.find((it) => it.is_pending && it.formal === "");
   if (goal && !goal.status && endUs === undefined && time > 0)
     faults.push({ kind: "a goal has no verdict so far", detail: goal.plain });
   return faults;

@@ -5,7 +5,7 @@ const tag = document.querySelector("happens-before");
 if (tag) {
   const known: HappensBefore = tag;
   known.scenario = "protocol raft\n";
-  known.addEventListener("verdict", ({ detail }) => console.log(detail.check, detail.state));
+  known.addEventListener("verdict", ({ detail }) => console.log(detail.check, detail.status));
   known.addEventListener("click", () => known.play());
   const time: number = known.time;
   known.seek(time + 1000);

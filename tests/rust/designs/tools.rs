@@ -3,7 +3,7 @@
 use super::{play, shop_with, started};
 use crate::test_seeds::random_seeds;
 use happens_before::explore::{
-    CrossChecks, Shrink, freeze, judge_expectations, judge_run, liveness_test, random_run,
+    CrossChecks, Scrutiny, Shrink, freeze, judge_among, judge_run, liveness_test, random_run,
 };
 use happens_before::export::{describe, mermaid, shiviz};
 use happens_before::run::{Measurements, words_of};
@@ -84,7 +84,12 @@ fn shrinking_keeps_the_design_and_the_fault_that_matters() {
 
 #[test]
 fn a_sweep_judges_thresholds() {
-    let report = judge_expectations(&shop_with("expect app instances > 2"), CrossChecks::default());
+    let report = judge_among(
+        &shop_with("expect app instances > 2"),
+        CrossChecks::default(),
+        Scrutiny::All,
+        happens_before::protocols::PROTOCOLS,
+    );
     assert_eq!(report.expect("valid").broken, ["expect app instances > 2: the value is 2"]);
 }
 

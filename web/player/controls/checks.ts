@@ -98,7 +98,9 @@ function testsTemplate(
 
 /** Sorts violated checks first, and otherwise keeps the protocol's order. */
 export function violatedFirst(checks: readonly CheckView[]): readonly CheckView[] {
-  return checks.toSorted((a, b) => Number(b.state === "violated") - Number(a.state === "violated"));
+  return checks.toSorted(
+    (a, b) => Number(b.status === "violated") - Number(a.status === "violated"),
+  );
 }
 
 /** A check's symbol and name, with its state in words for screen readers. */
@@ -110,7 +112,7 @@ export function checkMark(check: CheckView): TemplateResult {
 }
 
 function checkTemplate(deps: ChecksDeps, check: CheckView): TemplateResult {
-  return html`<li class=${check.state}>
+  return html`<li class=${check.status}>
     ${checkMark(check)}
     ${
       isBroken(check)
@@ -142,8 +144,11 @@ export const isLinearizability = ({ formal }: { formal: string }): boolean =>
   formal === LINEARIZABILITY;
 
 /** Whether the check is about the client history, and this player can show that history. */
-export function showsHistory(deps: ChecksDeps, check: { formal: string; state?: string }): boolean {
-  const judged = isLinearizability(check) && check.state !== "pending";
+export function showsHistory(
+  deps: ChecksDeps,
+  check: { formal: string; is_pending?: boolean | undefined },
+): boolean {
+  const judged = isLinearizability(check) && !check.is_pending;
   return judged && deps.shell.lab && !(deps.run.session?.recorded ?? true);
 }
 

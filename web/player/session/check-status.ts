@@ -10,7 +10,7 @@ export const isTest = (check: ShownCheck): boolean => check.formal === "";
 
 /** Violated by an event. An expectation, which has no formal name, is only not met. */
 export const isBroken = (check: ShownCheck): boolean =>
-  check.state === "violated" && !isTest(check);
+  check.status === "violated" && !isTest(check);
 
 export const STATUS_ICONS: Record<CheckStatus, TemplateResult> = {
   holds: icons.tick,
@@ -21,7 +21,7 @@ export const STATUS_ICONS: Record<CheckStatus, TemplateResult> = {
 };
 
 export function statusText(check: ShownCheck): string {
-  const unknown = check.state === "pending" ? texts.tooEarlyToTell : texts.isUnknown;
+  const unknown = check.is_pending ? texts.tooEarlyToTell : texts.isUnknown;
   return {
     holds: texts.holdsSoFar,
     violated: check.is_so_far ? texts.notMetSoFar : texts.isViolated,

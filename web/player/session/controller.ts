@@ -362,9 +362,9 @@ export class Controller {
         if (line > 0) this.#view.tell("event", { time, text });
       }
       for (const check of now.checks) {
-        const { plain, state } = check;
+        const { plain, status } = check;
         if (before.checks.every((old) => old.plain !== plain || news(old) !== news(check)))
-          this.#view.tell("verdict", { time: this.time, check: plain, state });
+          this.#view.tell("verdict", { time: this.time, check: plain, status });
       }
     }
     this.#announceHeadline();
@@ -436,7 +436,8 @@ export class Controller {
 }
 
 /** What the `verdict` event reports changes of. A check of convergence is pending after every write,
- * and listeners do not expect an event for that. */
-function news({ formal, state }: CheckView): CheckView["state"] {
-  return formal !== "" && state === "pending" ? "holds" : state;
+ * and most checks begin with nothing to judge. Listeners do not expect an event for that. */
+function news({ formal, status, is_pending }: CheckView): CheckView["status"] | "quiet" {
+  const isQuiet = is_pending === true || status === "holds" || status === "not judged";
+  return formal !== "" && isQuiet ? "quiet" : status;
 }

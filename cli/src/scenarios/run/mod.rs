@@ -199,9 +199,6 @@ fn tell(report: &Report, run: &mut Run) -> String {
             );
         }
     }
-    for idle in &report.without_effect {
-        out += &format!("note: line {} had no effect: {}\n", idle.line, idle.why);
-    }
     out.extend(program_note);
     for warning in report.warnings.iter().filter(|it| it.why != OUTDATED_CAPTION) {
         out += &format!("warning: line {}: {}\n", warning.line, warning.why);

@@ -45,8 +45,9 @@ pub struct Report {
     /// The lines that have left the protocol's fault model.
     pub beyond_model: Vec<Departure>,
     pub goals: Vec<GoalView>,
+    /// Lines that did not do what they say. A run with such a line cannot pass.
     pub without_effect: Vec<IdleLine>,
-    /// Lines that do not do what they say. They fail nothing.
+    /// Lines that do less than they seem to. They fail nothing.
     pub warnings: Vec<IdleLine>,
     /// Why a test of a user's program says less than it seems to.
     #[serde(skip_serializing_if = "Option::is_none")]

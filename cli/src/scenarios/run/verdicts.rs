@@ -7,7 +7,8 @@ use happens_before::run::{Claim, Verdict, VerdictStatus, seconds};
 
 /// One line for each verdict that says something about the run, and one for all the others.
 pub fn lines(report: &Report) -> String {
-    let is_promised = |it: &&Verdict| report.not_promised.iter().all(|not| not.check != it.plain);
+    let is_promised =
+        |it: &&Verdict| it.line > 0 || report.not_promised.iter().all(|not| not.check != it.plain);
     let (violated, others): (Vec<&Verdict>, Vec<&Verdict>) = (report.verdicts.iter())
         .filter(|it| is_promised(it) && !needs_a_setting(it))
         .partition(|it| it.status() == VerdictStatus::Violated);
@@ -28,6 +29,8 @@ pub fn lines(report: &Report) -> String {
         .collect();
     let rest = (!counts.is_empty())
         .then(|| format!("not judged  {} (see --json)\n", counts.join(", and ")));
+    let idle = report.without_effect.iter();
+    let idle = idle.map(|it| format!("   unknown  line {} had no effect: {}\n", it.line, it.why));
     let line = |verdict| line(verdict, !report.cut_short);
     violated
         .into_iter()
@@ -35,6 +38,7 @@ pub fn lines(report: &Report) -> String {
         .chain(errors)
         .chain(others.into_iter().map(line))
         .chain(rest)
+        .chain(idle)
         .collect()
 }
 
@@ -55,6 +59,8 @@ fn line(verdict: &Verdict, is_over: bool) -> String {
         VerdictStatus::Violated if verdict.plain.starts_with("expect violated") => "not met",
         VerdictStatus::Violated => "VIOLATED",
         VerdictStatus::NotDue if is_over => claim.status.word(),
+        // The user has written this line, so its lack of a verdict is no pass.
+        VerdictStatus::NotJudged if claim.is_asked => "unknown",
         status => status.word(),
     };
     let formal = match verdict.formal.as_str() {

@@ -158,6 +158,8 @@ pub struct Observation {
     pub(super) is_stopped: bool,
     /// Why it did not reach its end, worded to follow "the run".
     pub(super) cut_short: Option<String>,
+    /// The lines that have had no effect, each in a sentence.
+    pub(super) idle_lines: Vec<String>,
     pub(super) goals: Vec<GoalVerdict>,
     pub(super) intervals: Vec<Interval>,
     pub(super) whole: Examined,
@@ -352,8 +354,13 @@ impl Trial {
             bottlenecks.extend(saturated.map(|it| (name_of(&design, it.0), it.1.clone())));
             Examined::new(run, period, diagnosis)
         });
+        let idle = cut_short.is_none().then(|| run.without_effect()).into_iter().flatten();
+        let idle = idle.map(|(line, why)| {
+            format!("“{}” has no effect: {why}.", run.parsed().statements[line as usize - 1].kind)
+        });
         Observation {
             is_stopped: !self.is_over,
+            idle_lines: idle.collect(),
             goals: verdicts::of(run, cut_short.is_none()),
             cut_short,
             intervals: intervals.collect(),

@@ -107,7 +107,7 @@ fn verdict<V: Value>(value: &V) -> Read<Verdict> {
         plain: text(value, "plain")?,
         formal,
         status,
-        is_pending: stored == NotDue,
+        is_pending: stored == NotDue && status != NotJudged,
         detail,
         expected: is("expected"),
         line: to_u32(number_or(value, "line", 0)?, "line")?,

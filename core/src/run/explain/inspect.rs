@@ -20,6 +20,9 @@ impl Run {
     }
 }
 
+/// Everything that [`status_word`] returns.
+pub(in crate::run) const STATUS_WORDS: [&str; 4] = ["up", "paused", "halted", "down"];
+
 /// The value of a node's `status` field.
 pub(in crate::run) fn status_word(node: &Node) -> &'static str {
     match node.status {

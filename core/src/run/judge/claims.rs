@@ -1,6 +1,7 @@
 //! What was judged: each claim of an input, with its verdict or the reason why it has none. This is
 //! the only place that decides whether a result is a success.
 
+use super::effects::Played;
 use super::verdict::{Verdict, VerdictStatus};
 use crate::declare::CheckKind;
 use crate::language::{Kind, Scenario, listed};
@@ -9,6 +10,7 @@ use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::fmt;
 
 /// The most claims that one sentence names.
 const NAMED_MAX: usize = 8;
@@ -42,6 +44,8 @@ pub enum ClaimKind {
     Expectation,
     /// A `goal` line.
     Goal,
+    /// A line that asks for something, such as a fault or a request. It holds if it has had its effect.
+    Action,
 }
 
 impl ClaimKind {
@@ -118,7 +122,7 @@ pub struct Claim {
     pub status: ClaimStatus,
     /// The evidence for its verdict, or why it has none.
     pub reason: String,
-    /// Whether the user has asked about this very claim, so that only a verdict can be a success.
+    /// Whether the user has written or named this very claim, so that only a verdict can be a success.
     pub is_asked: bool,
 }
 
@@ -146,7 +150,10 @@ impl Claim {
     pub fn of_verdict(verdict: &Verdict, is_over: bool) -> Claim {
         let is_line = verdict.formal.is_empty();
         let kind = if is_line { ClaimKind::of_line(&verdict.plain) } else { ClaimKind::Check };
-        let claim = |status| Claim::new(kind, &verdict.plain, status).because(verdict.reason());
+        let claim = |status| Claim {
+            is_asked: verdict.line > 0,
+            ..Claim::new(kind, &verdict.plain, status).because(verdict.reason())
+        };
         claim(match verdict.status() {
             VerdictStatus::Holds => ClaimStatus::Holds,
             VerdictStatus::Violated if verdict.fails => ClaimStatus::Violated,
@@ -244,6 +251,18 @@ impl Claims {
         self.extend(lines.filter_map(|(_, line)| Claim::skipped(line, reason)));
     }
 
+    /// Whether a limit was reached or a claim was left undecided, which no other run can make up for.
+    #[doc(hidden)]
+    pub fn is_undecided(&self) -> bool {
+        !self.doubts.is_empty() || self.iter().any(|claim| claim.status == ClaimStatus::Unknown)
+    }
+
+    /// Keeps only these claims.
+    #[doc(hidden)]
+    pub fn retain(&mut self, is_kept: impl Fn(&Claim) -> bool) {
+        self.claims.retain(is_kept);
+    }
+
     /// Makes every claim the question, except those that are skipped.
     #[doc(hidden)]
     pub fn ask_about_all(&mut self) {
@@ -259,18 +278,18 @@ impl Claims {
         }
     }
 
-    /// Makes the check with this plain name the question. The other claims are skipped.
+    /// Makes the check with this plain name the question. The other claims are skipped, except that
+    /// the scenario's actions must still have their effect.
     #[doc(hidden)]
     pub fn ask_only_about(&mut self, check: &str) {
-        for claim in &mut self.claims {
-            if claim.kind == ClaimKind::Check && claim.name == check {
-                claim.is_asked = true;
-            } else {
+        for claim in self.claims.iter_mut().filter(|claim| claim.kind != ClaimKind::Action) {
+            claim.is_asked = claim.kind == ClaimKind::Check && claim.name == check;
+            if !claim.is_asked {
                 claim.status = ClaimStatus::Skipped;
                 claim.reason = format!("the search is only for “{check}”");
             }
         }
-        if self.iter().all(|claim| !claim.is_asked) {
+        if !self.iter().any(|claim| claim.is_asked && claim.kind == ClaimKind::Check) {
             let missing = Claim::new(ClaimKind::Check, check, ClaimStatus::NotJudged);
             self.push(missing.because("no run has that check").asked());
         }
@@ -288,9 +307,12 @@ impl Claims {
     #[doc(hidden)]
     pub fn merge(&mut self, other: Claims) {
         other.doubts.into_iter().for_each(|reason| self.doubt(reason));
-        for claim in other.claims {
+        for (place, claim) in other.claims.into_iter().enumerate() {
+            let place = place.min(self.claims.len());
+            // It is usually in the same place, which also keeps two equal lines apart.
+            let (before, rest) = self.claims.split_at_mut(place);
             let is_same = |it: &&mut Claim| it.kind == claim.kind && it.name == claim.name;
-            let Some(known) = self.claims.iter_mut().find(is_same) else {
+            let Some(known) = rest.iter_mut().chain(before).find(is_same) else {
                 self.claims.push(claim);
                 continue;
             };
@@ -326,6 +348,16 @@ fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     texts.filter(|text| seen.insert(*text)).collect()
 }
 
+/// One line for each claim or doubt that keeps the result from being a success.
+impl fmt::Display for Claims {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for claim in self.iter().filter(|it| it.conclusion() != Conclusion::Holds) {
+            writeln!(f, "{}: {}: {}", claim.status.word(), claim.name, claim.reason)?;
+        }
+        self.doubts.iter().try_for_each(|doubt| writeln!(f, "unknown: {doubt}"))
+    }
+}
+
 impl From<Claim> for Claims {
     fn from(claim: Claim) -> Claims {
         Claims::from_iter([claim])
@@ -346,6 +378,7 @@ impl Extend<Claim> for Claims {
 
 impl Run {
     /// The scenario's claims, after [`finish`](Run::finish): its checks, its lines and its goals.
+    /// Every tool takes its result from their [`conclusion`](Claims::conclusion).
     pub fn claims(&self) -> Claims {
         self.claims_of(&self.verdicts())
     }
@@ -367,6 +400,10 @@ impl Run {
             let status = goal.reached.map_or(ClaimStatus::NotReached, |_| ClaimStatus::Holds);
             Claim::new(ClaimKind::Goal, goal.text, status)
         }));
+        let until_us = self.length_us().max(self.head_us);
+        claims.extend(
+            Played::of(self).claims(&self.index.lines, until_us).into_iter().map(|it| it.1),
+        );
         if let Some(limit) = limit {
             claims.doubt(format!("the run reached {limit} at {}", seconds(self.time_us())));
         }

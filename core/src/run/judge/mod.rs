@@ -4,6 +4,8 @@
 pub(super) mod claims;
 mod condition;
 pub(super) mod design_warnings;
+pub(super) mod effects;
+mod impossible;
 mod prerequisites;
 pub(super) mod properties;
 mod report;
@@ -30,6 +32,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use condition::{Condition, goal_condition};
 use happens_before_sim::design::{Period, Threshold};
+use impossible::Fallibility;
 
 /// A `goal` line of the scenario, and whether it has been reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,6 +65,7 @@ struct Item {
     no_verdict: NoVerdict,
     /// For `within`: whether it has been met after any of its events.
     was_met: bool,
+    fallibility: Fallibility,
     /// What it asks of a design's measurement. Such a line is looked at only when a sample is taken.
     threshold: Option<Threshold>,
     /// Whether it is a design's goal for the whole run, which a good beginning must not reach.
@@ -85,7 +89,7 @@ impl Item {
 
 /// A snapshot of the judge's state, for a checkpoint.
 #[derive(Clone, Debug, Default)]
-pub struct Progress(Vec<(Decision, Vec<u64>, NoVerdict, bool, String)>);
+pub struct Progress(Vec<(Decision, Vec<u64>, NoVerdict, bool, String, Fallibility)>);
 
 /// Why a check had no verdict, and at what time in µs.
 type NoVerdict = Option<(Judgement, u64)>;
@@ -170,6 +174,7 @@ impl Judge {
             items.push(Item {
                 line,
                 check: condition.check(declaration),
+                fallibility: Fallibility::of(&condition, scenario, declaration),
                 condition,
                 text,
                 decided,
@@ -206,6 +211,7 @@ impl Judge {
                 item.no_verdict.clone(),
                 item.was_met,
                 item.reason.clone(),
+                item.fallibility.clone(),
             )
         };
         Progress(self.items.iter().map(of).collect())
@@ -214,8 +220,14 @@ impl Judge {
     /// Restores a saved state.
     pub fn resume(&mut self, progress: &Progress) {
         for (item, state) in self.items.iter_mut().zip(&progress.0) {
-            (item.decided, item.windows, item.no_verdict, item.was_met, item.reason) =
-                state.clone();
+            (
+                item.decided,
+                item.windows,
+                item.no_verdict,
+                item.was_met,
+                item.reason,
+                item.fallibility,
+            ) = state.clone();
         }
     }
 
@@ -292,6 +304,7 @@ impl Judge {
             if item.decided.is_some() || item.no_verdict.is_some() {
                 continue;
             }
+            item.fallibility.observe(&item.condition, world);
             let is_due = item.threshold.is_none() || is_end || now_us.is_multiple_of(SAMPLE_US);
             match &item.condition {
                 Condition::Always(_, true)

@@ -1,5 +1,6 @@
 //! Turns the judge's decisions and the world's checks into verdicts.
 
+use super::impossible::Fallibility;
 use super::properties::{actual_value, found_value, holds, no_verdict};
 use super::unjudged::judged_with;
 use super::verdict::{Verdict, VerdictStatus};
@@ -156,6 +157,14 @@ impl Judge {
             .any(|item| matches!(item.condition, Condition::Violated(c, _) if c == check))
     }
 
+    /// Whether a violation of this check fails nothing. One loss of data often violates several
+    /// checks, and a scenario need not list them all.
+    pub(crate) fn is_expected(&self, check: usize, world: &World) -> bool {
+        let expects_any =
+            || self.items.iter().any(|it| matches!(it.condition, Condition::Violated(..)));
+        self.expects(check) || world.is_violated_by_loss(check as u8) && expects_any()
+    }
+
     /// The line that expects this check to hold at the end.
     fn expecting(&self, check: usize) -> Option<&Item> {
         self.items.iter().find(|item| {
@@ -187,11 +196,7 @@ impl Judge {
                 }
             }
         };
-        // One loss of data often violates several checks, and a scenario need not list them all.
-        let expects_any =
-            || self.items.iter().any(|it| matches!(it.condition, Condition::Violated(..)));
-        let expected =
-            self.expects(check) || world.is_violated_by_loss(check as u8) && expects_any();
+        let expected = self.is_expected(check, world);
         Verdict {
             plain: declared.plain.to_string(),
             formal: declared.formal.to_string(),
@@ -212,6 +217,10 @@ impl Judge {
             _ => decided,
         };
         let verdict = match decided {
+            Some((true, _)) | None if let Fallibility::Infallible(why) = &item.fallibility => {
+                let why = alloc::format!("this line cannot fail: {why}");
+                Verdict::of_judgement(Judgement::Unknown(why), true)
+            }
             Some((true, at_us)) => {
                 Verdict::new(VerdictStatus::Holds, alloc::format!("held at {}", seconds(at_us)))
             }

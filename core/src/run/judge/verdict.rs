@@ -75,15 +75,10 @@ impl Verdict {
         self.status == VerdictStatus::Unknown && !self.is_pending
     }
 
-    /// The coarser word that recordings and JSON have under `outcome`.
+    /// Whether the rest of the run may still decide it, and nothing demands a result yet.
     #[doc(hidden)]
-    pub fn outcome(&self) -> &'static str {
-        match self.status {
-            VerdictStatus::Holds | VerdictStatus::NotJudged => "Holds",
-            VerdictStatus::Violated => "Violated",
-            VerdictStatus::Unknown if !self.is_pending => "Unknown",
-            VerdictStatus::Unknown | VerdictStatus::NotDue => "Pending",
-        }
+    pub fn is_pending(&self) -> bool {
+        self.is_pending
     }
 
     /// A verdict that has no name or line yet. It fails the run if it is a violation.
@@ -122,15 +117,14 @@ impl Verdict {
 impl serde::Serialize for Verdict {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         use serde::ser::SerializeStruct;
-        let mut object = serializer.serialize_struct("Verdict", 8)?;
+        let mut object = serializer.serialize_struct("Verdict", 7)?;
         object.serialize_field("plain", &self.plain)?;
         object.serialize_field("formal", &self.formal)?;
-        object.serialize_field("outcome", self.outcome())?;
+        object.serialize_field("status", self.status.word())?;
         object.serialize_field("detail", &self.detail)?;
         object.serialize_field("expected", &self.expected)?;
         object.serialize_field("line", &self.line)?;
         object.serialize_field("fails", &self.fails)?;
-        object.serialize_field("status", self.status.word())?;
         object.end()
     }
 }

@@ -5,6 +5,7 @@ use super::trace_index::TraceIndex;
 use crate::language::{Action, Kind, Scenario};
 use crate::process::NodeId;
 use crate::run::Run;
+use crate::run::judge::effects::Played;
 use crate::run::narration::caption_pins::Validity;
 use crate::world::{LineClass, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
@@ -91,37 +92,6 @@ pub struct AppliedAction {
 
 #[doc(hidden)]
 impl Run {
-    /// The lines that had no effect by the head, as (line number, reason).
-    pub fn without_effect(&self) -> Vec<(u32, String)> {
-        let plan = self.world.plan();
-        let line = |class: u8, rank: u32| {
-            let rank = rank as usize;
-            match class {
-                0 => plan.at.get(rank).map(|at| at.line),
-                1 => plan.when.get(rank).map(|when| when.line),
-                _ => plan.fates.get(rank).map(|fate| fate.line),
-            }
-        };
-        // The faults that a `chaos` line draws need not have an effect.
-        let chaos = self.scenario.chaos().map(|(line, _)| line);
-        let skipped = self.index.lines.skipped().filter_map(|(class, rank, why, node)| {
-            // A line that the timing or failure model forbids is meant to have no effect.
-            if [Skip::IsSynchronous, Skip::IsStopped].iter().any(|skip| *skip as u32 == why) {
-                return None;
-            }
-            let line = line(class, rank).filter(|line| Some(*line) != chaos)?;
-            Some((line, skip_reason(why, node, &self.names)))
-        });
-        let unused = self.world.kernel.fates.iter().filter(|fate| !fate.used).filter_map(|fate| {
-            let (class, rank) = fate.line;
-            Some((line(class, rank)?, "that message was never sent".to_string()))
-        });
-        let idle = self.index.lines.never_executed(self.head_us, &self.world).into_iter();
-        let idle = idle.filter(|(line, _)| Some(*line) != chaos);
-        let idle = idle.map(|(line, why)| (line, why.to_string()));
-        skipped.chain(unused).chain(idle).collect()
-    }
-
     /// The actions that `at`, `when` and `chaos` lines have applied up to the cursor, in order.
     pub fn applied_actions(&self) -> Vec<AppliedAction> {
         self.index.lines.applied_actions(self.world.kernel.events, &self.world, &self.names)
@@ -150,7 +120,9 @@ impl Run {
                 lines[verdict.line as usize - 1].violated = true;
             }
         }
-        for (line, reason) in self.warnings() {
+        let ignored = Played::of(self).ignored_commands();
+        let mistakes = self.mistakes().into_iter().map(|it| (it.line, it.reason().to_string()));
+        for (line, reason) in self.warnings().into_iter().chain(ignored).chain(mistakes) {
             let view = &mut lines[line as usize - 1];
             (view.state, view.reason) = (LineState::Skipped, reason);
         }
@@ -261,7 +233,7 @@ struct Execution {
 
 /// Every execution of a scenario line up to the head, in order.
 #[derive(Clone, Debug, Default)]
-pub(in crate::run) struct LineEffects {
+pub(crate) struct LineEffects {
     executions: Vec<Execution>,
 }
 
@@ -326,24 +298,37 @@ impl LineEffects {
         self.executions.iter().find(is_it)
     }
 
-    /// The lines whose time has not come by `end_us`, or whose event never happened, with the
-    /// reason.
-    fn never_executed(&self, end_us: u64, world: &World) -> Vec<(u32, &'static str)> {
-        let plan = world.plan();
-        let late = plan.at.iter().filter(|at| at.time_us > end_us);
-        let late = late.map(|at| (at.line, "the run ends before its time comes"));
-        let waits = (0..).zip(&plan.when);
-        let waits =
-            waits.filter(|(rank, _)| self.first_execution(LineClass::When, *rank, NONE).is_none());
-        late.chain(waits.map(|(_, when)| (when.line, "its event never happens"))).collect()
-    }
-
-    /// The executions that had no effect, as (class, rank, `Skip` reason, node).
-    fn skipped(&self) -> impl Iterator<Item = (u8, u32, u32, NodeId)> {
-        let skip = |execution: &Execution| {
-            execution.skip.map(|(why, node)| (execution.class, execution.rank, why, node))
+    /// The lines that have had no effect by `until_us`, each with the reason.
+    pub fn missed(&self, played: &Played, until_us: u64) -> Vec<(u32, String)> {
+        let (kernel, plan) = (&played.world.kernel, played.world.plan());
+        let line = |class: u8, rank: u32| {
+            let rank = rank as usize;
+            match class {
+                0 => plan.at.get(rank).map(|at| at.line),
+                1 => plan.when.get(rank).map(|when| when.line),
+                _ => plan.fates.get(rank).map(|fate| fate.line),
+            }
         };
-        self.executions.iter().filter_map(skip)
+        let names: Vec<String> = kernel.ids().map(|id| kernel.name_of(id)).collect();
+        let skipped = self.executions.iter().filter_map(|execution| {
+            let (why, node) = execution.skip?;
+            // A line that the timing or failure model forbids is meant to have no effect.
+            if [Skip::IsSynchronous, Skip::IsStopped].iter().any(|skip| *skip as u32 == why) {
+                return None;
+            }
+            Some((line(execution.class, execution.rank)?, skip_reason(why, node, &names)))
+        });
+        let unused = kernel.fates.iter().filter(|fate| !fate.used).filter_map(|fate| {
+            Some((line(fate.line.0, fate.line.1)?, "that message was never sent"))
+        });
+        let late = plan.at.iter().filter(|at| at.time_us > until_us);
+        let late = late.map(|at| (at.line, "the run ends before its time comes"));
+        let waiting = (0..).zip(&plan.when);
+        let waiting = waiting
+            .filter(|(rank, _)| self.first_execution(LineClass::When, *rank, NONE).is_none());
+        let waiting = waiting.map(|(_, when)| (when.line, "its event never happens"));
+        let idle = unused.chain(late).chain(waiting).map(|(line, why)| (line, why.to_string()));
+        skipped.chain(idle).collect()
     }
 
     /// The actions applied within the first `events` events, in order.

@@ -35,7 +35,7 @@ export function verdictTemplate(
   if (violation) verdict = violationTemplate(deps, violation, goToLine);
   else if (open && !ended && limit === undefined) verdict = html`<p>${texts.pressRun}</p>`;
   else if (open || limit !== undefined) {
-    const heading = open?.state === "violated" ? texts.testFails : texts.noVerdict;
+    const heading = open?.status === "violated" ? texts.testFails : texts.noVerdict;
     const why =
       limit === undefined ? `${open?.plain}: ${open?.detail}.` : texts.runStoppedAt(limit);
     verdict = html`<p>

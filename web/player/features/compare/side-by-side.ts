@@ -132,7 +132,7 @@ export class SideBySide {
   }
 
   #heading(title: string, checks: readonly CheckView[], isOther: boolean): TemplateResult {
-    const isBad = checks.some((check) => check.state === "violated" && !isTest(check));
+    const isBad = checks.some((check) => check.status === "violated" && !isTest(check));
     const words = html`<strong>${title}</strong>
       <span class=${isBad ? "summary violated" : "summary"}
         >${checks.length === 0 ? nothing : summaryOf(checks.filter((check) => !isTest(check))).text}</span
@@ -169,6 +169,6 @@ export class SideBySide {
 function checksTemplate(title: string, all: readonly CheckView[]): TemplateResult {
   const checks = violatedFirst(all.filter((check) => !isTest(check)));
   return html`<ul class="fork-checks" tabindex="0" aria-label=${texts.checksOf(title)}>
-    ${checks.map((check) => html`<li class=${check.state}>${checkMark(check)}</li>`)}
+    ${checks.map((check) => html`<li class=${check.status}>${checkMark(check)}</li>`)}
   </ul>`;
 }

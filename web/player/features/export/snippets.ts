@@ -14,14 +14,13 @@ export interface Tested {
   readonly digest: string;
 }
 
-/** A Rust test that plays the scenario, and asserts that its digest matches and that no check
- * fails. */
+/** A Rust test that plays the scenario, and asserts that its digest matches and that it passes. */
 export function cargoTest({ title, text, timeUs, digest }: Tested): string {
   const plain = plainText(text);
   const fence = "#".repeat(fenceLength(plain));
   return `// In Cargo.toml, under [dev-dependencies]:
 // happens-before = { ${SOURCE} }
-use happens_before::run::Run;
+use happens_before::run::{Conclusion, Run};
 
 const SCENARIO: &str = r${fence}"${plain}"${fence};
 
@@ -30,9 +29,9 @@ fn ${functionName(title)}() {
     let mut run = Run::new(SCENARIO).expect("the scenario should parse");
     run.seek(${grouped(timeUs)}); // µs
     assert_eq!(run.digest(), "${digest}", "the run differs from the one in the playground");
-    for verdict in run.finish() {
-        assert!(!verdict.fails, "{}: {}", verdict.plain, verdict.detail);
-    }
+    run.finish();
+    let claims = run.claims();
+    assert_eq!(claims.conclusion(), Conclusion::Holds, "{claims}");
 }
 `;
 }

@@ -52,7 +52,7 @@ export class Projector {
     if (!this.#isOn) return nothing;
     const { guide } = this.#deps.panel;
     const checks = this.#deps.run.view?.shownChecks ?? [];
-    const bad = checks.some((check) => check.state === "violated");
+    const bad = checks.some((check) => check.status === "violated");
     const { text, status } = summaryOf(checks);
     return html`<div class="talk-state">
         <p class="talk-clock mono"><span class="clock-value"></span> s</p>

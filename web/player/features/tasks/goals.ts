@@ -177,7 +177,7 @@ export class Goals implements GoalTemplates {
     const lines = view.text.split("\n");
     const isOriginal = (line = 0): boolean => original.has(lines[line - 1] ?? "");
     const isUnmet = (check: ShownCheck): boolean =>
-      isTest(check) && check.state !== "holds" && isOriginal(check.line);
+      isTest(check) && check.status !== "holds" && isOriginal(check.line);
     const unmet = view.checks.filter(isUnmet);
     return {
       ...view,

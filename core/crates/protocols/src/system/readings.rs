@@ -4,9 +4,10 @@ use super::View;
 use super::message::Outcome;
 use super::node::Server;
 use super::plan::Plan;
-use super::watch::{Count, Watch, Window, share};
+use super::watch::{Count, HANGING_US, Watch, Window, share};
 use crate::kit::{NodeId, Vec};
-use happens_before_sim::design::{Metric, PartId, Period, Setting, Subject, TimeSpent};
+use alloc::collections::BTreeMap;
+use happens_before_sim::design::{Metric, PartId, PartKind, Period, Setting, Subject, TimeSpent};
 use happens_before_sim::measure::{INTERVALS, SAMPLE_US};
 
 #[derive(Clone, Copy)]
@@ -40,14 +41,56 @@ impl<'a> Readings<'a> {
         let window = self.window(period).filter(|_| self.plan.design.measures(subject, metric))?;
         let now_us = self.view.now_us();
         let counts_open = period != Period::Recent && window.end_us == now_us;
-        let open = counts_open.then(|| self.watch.traces.open()).into_iter().flatten();
-        let own = open.filter(|(users, request)| {
-            let users = Subject::Part(self.plan.part_of(*users).id);
-            [Subject::Whole, users, Subject::Requests(request.request_type.into())]
-                .contains(&subject)
-        });
-        let ages_us = own.map(|(_, request)| now_us.saturating_sub(request.stamp.began_us()));
+        let open_us = if counts_open { self.open_since_us(subject) } else { Vec::new() };
+        let ages_us = open_us.into_iter().map(|began_us| now_us - began_us);
         self.watch.ledger.measure(subject, metric, &window, ages_us, self.plan)
+    }
+
+    /// When each of a subject's requests began that is still open, and old enough that it may hang.
+    fn open_since_us(&self, subject: Subject) -> Vec<u64> {
+        let (plan, ledger) = (self.plan, &self.watch.ledger);
+        let is_old = |began_us: u64| began_us + HANGING_US < self.view.now_us();
+        let servers = || {
+            let nodes = (0..plan.instances.len() as u16).map(NodeId);
+            nodes.filter_map(|node| Some((node, self.server(node)?)))
+        };
+        let attempts = || {
+            let all =
+                servers().flat_map(|(node, it)| it.caller.attempts().map(move |it| (node, it)));
+            all.filter(|(_, attempt)| is_old(attempt.sent_us))
+        };
+        match subject {
+            Subject::Call(from, to) | Subject::ReplicaCall(from, to) => {
+                let link = plan.link(from, to, matches!(subject, Subject::ReplicaCall(..)));
+                attempts()
+                    .filter(|(_, it)| Some(it.link) == link)
+                    .map(|(_, it)| it.sent_us)
+                    .collect()
+            }
+            Subject::Part(part) | Subject::Replicas(part)
+                if plan.parts[part].kind != PartKind::Users =>
+            {
+                // A caller may have given up on a request, and a node that was down has no trace of it.
+                let is_own = |node: NodeId| ledger.subject_of(node, plan) == subject;
+                let sent = attempts().filter(|(_, it)| it.to.is_some_and(is_own));
+                let sent = sent.map(|(caller, it)| ((caller, it.number), it.sent_us));
+                let held = servers().filter(|it| is_own(it.0)).flat_map(|it| it.1.tickets());
+                let held =
+                    held.filter(|it| is_old(it.arrived_us)).map(|it| (it.attempt, it.arrived_us));
+                let mut open = BTreeMap::new();
+                open.extend(sent.chain(held));
+                open.into_values().collect()
+            }
+            _ => {
+                let open = self.watch.traces.open().take_while(|it| is_old(it.1.stamp.began_us()));
+                let own = open.filter(|(users, request)| {
+                    let users = Subject::Part(plan.part_of(*users).id);
+                    [Subject::Whole, users, Subject::Requests(request.request_type.into())]
+                        .contains(&subject)
+                });
+                own.map(|(_, request)| request.stamp.began_us()).collect()
+            }
+        }
     }
 
     /// Where the slowest requests of a period spent their time.

@@ -13,14 +13,16 @@ const SETTLE_US: u64 = 5_000_000;
 const SECOND_US: u64 = 1_000_000;
 
 impl Scenario {
-    /// How long its run is, in µs: up to the `end` line, or else 10 s. If a line has a later time,
-    /// a run without an `end` goes on until 5 s after the last such line.
+    /// How long its run is, in µs: up to the `end` line, or else 10 s. If a line has a later time, or
+    /// an action needs more time to settle, a run without an `end` goes on until 5 s after the last line.
     pub fn length_us(&self) -> u64 {
-        let is_early = |(_, kind): (u32, &Kind)| kind.time_us() <= Some(PLAY_US);
+        let fits = |(_, kind): (u32, &Kind)| match kind.acts() {
+            true => kind.over_us() <= Some(PLAY_US - SETTLE_US),
+            false => kind.time_us() <= Some(PLAY_US),
+        };
         match self.end_us() {
             Some(end_us) => end_us,
-            // Released scenarios keep their digests, even if a line acts just before 10 s.
-            None if self.lines().all(is_early) => PLAY_US,
+            None if self.lines().all(fits) => PLAY_US,
             None => self.length_covering_us(0),
         }
     }
@@ -34,18 +36,6 @@ impl Scenario {
             let needed_us = (last_us + settle_us).max(shown_us).clamp(PLAY_US, TIME_MAX_US);
             needed_us.next_multiple_of(SECOND_US)
         })
-    }
-
-    /// The last action that a run without an `end` leaves too little time to settle, as its line's
-    /// number and its time in µs.
-    pub fn unsettled_action(&self) -> Option<(u32, u64)> {
-        let length_us = self.end_us().is_none().then(|| self.length_us())?;
-        let actions = self.lines().filter_map(|(line, kind)| match kind {
-            Kind::At { action: Action::Say(_), .. } => None,
-            Kind::At { time_us, .. } => Some((line, *time_us)),
-            _ => None,
-        });
-        actions.max_by_key(|it| it.1).filter(|(_, time_us)| time_us + SETTLE_US > length_us)
     }
 
     /// The same run with an `end` line at this time, unless it has one. Its lines keep their numbers.
@@ -75,6 +65,17 @@ impl Scenario {
 }
 
 impl Kind {
+    /// The action of an `at` or `when` line, unless that is only a caption.
+    pub fn action(&self) -> Option<&Action> {
+        let (Kind::At { action, .. } | Kind::When { then: action, .. }) = self else { return None };
+        Some(action).filter(|it| !matches!(it, Action::Say(_)))
+    }
+
+    /// Whether the line does something to the run, unlike a caption or an expectation.
+    fn acts(&self) -> bool {
+        self.action().is_some() || matches!(self, Kind::Chaos(_) | Kind::Timing(_))
+    }
+
     /// The latest time since the start of the run that this line names, in µs.
     fn time_us(&self) -> Option<u64> {
         let own_us = match self {
@@ -122,8 +123,12 @@ mod tests {
     fn a_run_without_an_end_plays_past_its_last_timed_line() {
         for (lines, seconds) in [
             ("", 10),
-            ("at 10s crash n1", 10),
-            ("at 9s pause n1 for 30s", 10),
+            ("at 5s crash n1", 10),
+            ("at 9s say \"Late.\"\nexpect leader at 10s", 10),
+            ("at 5001ms crash n1", 11),
+            ("at 9950ms partition n1 | n2", 15),
+            ("at 1s pause n1 for 30s", 36),
+            ("chaos intensity=5 until 9s", 14),
             ("chaos intensity=5", 10),
             ("at 10000001us crash n1", 16),
             ("at 14300ms crash n1\nat 2s crash n2", 20),
@@ -152,14 +157,6 @@ mod tests {
         ] {
             let length_us = read(lines).length_covering_us(shown_ms * 1_000);
             assert_eq!(length_us, seconds * SECOND_US, "{lines}");
-        }
-    }
-
-    #[test]
-    fn an_action_just_before_ten_seconds_is_unsettled_unless_the_scenario_has_an_end() {
-        assert_eq!(read("at 9s crash n1").unsettled_action(), Some((2, 9 * SECOND_US)));
-        for lines in ["at 5s crash n1", "at 12s crash n1", "at 9s crash n1\nend 10s"] {
-            assert_eq!(read(lines).unsettled_action(), None, "{lines}");
         }
     }
 

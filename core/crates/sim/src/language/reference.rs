@@ -208,7 +208,7 @@ pub const STATEMENTS: &[Meaning] = &[
         "end",
         &["end 4s"],
         "The time at which the run ends. Without this line, the page keeps playing and the \
-         command stops at 10 s, or 5 s after a line with a later time.",
+         command stops at 10 s, or later if a line needs time to settle.",
         "",
     ),
 ];

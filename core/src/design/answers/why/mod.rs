@@ -233,6 +233,10 @@ impl Why {
                 .filter(|_| case.main_problem().is_some() || is_chosen),
         );
         report.details.extend(seen.cut_short.iter().map(|why| format!("The run {why}.")));
+        for sentence in &seen.idle_lines {
+            report.claims.doubt(sentence);
+            report.details.push(sentence.clone());
+        }
         self.add_data_errors(case, &mut report);
         seeds::report(seen, case.search.is_some(), self.source.seed, case.results, &mut report);
         let tables = self.measurements(seen, shows_focus).into_iter();

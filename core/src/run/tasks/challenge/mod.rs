@@ -8,7 +8,7 @@ mod work;
 use super::Change;
 use crate::language::Draft;
 use crate::language::{Goal, Kind, Scenario};
-use crate::run::{Run, Verdict, VerdictStatus};
+use crate::run::{ClaimStatus, Conclusion, Run};
 use alloc::format;
 use alloc::string::{String, ToString};
 use happens_before_sim::design::{Design, PartKind, Setting};
@@ -63,13 +63,18 @@ impl Challenge {
 
 fn first_unmet(mut run: Run) -> Option<String> {
     run.keep_no_checkpoints();
-    let verdicts = run.finish();
-    // A check that had nothing to judge does not hold.
-    let is_unmet = |it: &&Verdict| it.fails || it.line > 0 && it.status() != VerdictStatus::Holds;
-    if let Some(Verdict { plain, detail, .. }) = verdicts.iter().find(is_unmet) {
-        return Some(format!("“{}” is {detail}", plain.trim_start_matches("expect ")));
+    run.finish();
+    let claims = run.claims();
+    let unmet = |conclusion| claims.iter().find(|it| it.conclusion() == conclusion);
+    if let Some(claim) = unmet(Conclusion::Violated).or(unmet(Conclusion::Unknown)) {
+        let (name, reason) = (claim.name.trim_start_matches("expect "), &claim.reason);
+        return Some(match claim.status {
+            ClaimStatus::Violated => format!("“{name}” is {reason}"),
+            status => format!("“{name}” is {}: {reason}", status.word()),
+        });
     }
-    run.goals().iter().any(|it| it.reached.is_none()).then(|| "the goal is not reached".into())
+    let is_missed = claims.iter().any(|it| it.status == ClaimStatus::NotReached);
+    claims.doubts().first().cloned().or(is_missed.then(|| "the goal is not reached".into()))
 }
 
 /// What the answer has changed although it is given, if anything.

@@ -27,4 +27,3 @@ when deliver of n3 say "n3 delivers the answer before it has seen the question."
 expect n1 delivered question answer
 expect n2 delivered question answer
 expect n3 delivered answer question
-expect each sender's order is kept

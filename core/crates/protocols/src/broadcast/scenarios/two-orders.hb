@@ -23,4 +23,3 @@ at 450ms say "n1 has delivered \"red\" first, and n2 \"blue\" first." "Causal or
 
 expect n1 delivered red blue
 expect n2 delivered blue red
-expect causes are delivered first

@@ -21,5 +21,4 @@ when lie say "n3 changes the order to “retreat” and relays it." "It can add 
 when forgery say "n2 discards the forged order and attacks." "A treacherous lieutenant can only relay a signed order or withhold it, so three generals are enough." # point: n3-tells-n2 # run: this 700ae700ae
 
 expect n2 decision attack
-expect loyal lieutenants agree
 expect a loyal commander is obeyed

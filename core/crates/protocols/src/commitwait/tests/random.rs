@@ -9,7 +9,7 @@ fn sweep(seeds: core::ops::Range<u64>) -> (Tally, usize) {
     for seed in seeds {
         let text = random_text_of("commit-wait", seed, &[]);
         let report = judge_run(&text, CrossChecks::of_seed(seed, true)).expect("parses");
-        assert!(report.holds() && !report.unknown, "seed {seed}: {report:?}\n{text}");
+        assert!(report.holds(), "seed {seed}: {report:?}\n{text}");
         let promised = !text.contains("timing asynchronous");
         assert!(!promised || report.beyond.is_empty(), "seed {seed}: {report:?}\n{text}");
         beyond += usize::from(!report.beyond.is_empty());

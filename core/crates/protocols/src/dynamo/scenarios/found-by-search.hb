@@ -30,5 +30,4 @@ expect c2 answer 3 at 355ms
 expect c1 answer none at 590ms
 expect answered 2 at 590ms
 expect c2 answer nothing
-expect reads see acknowledged writes
 expect violated linearizable

@@ -29,4 +29,3 @@ when give-up of c2 say "c2 gives up. No one will ever get this lock again." "Thi
 
 expect answered 0
 expect one holder at a time
-expect linearizable

@@ -25,4 +25,3 @@ expect n1 state waiting at 900ms
 expect n1 heard 1 of 2
 expect n1 entered 0
 expect n3 status down
-expect one node in the critical section

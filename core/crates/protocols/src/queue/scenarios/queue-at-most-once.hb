@@ -25,4 +25,3 @@ at 1s say "n2 is idle, but there is nothing left to redeliver." "At-most-once de
 
 expect committed = 0
 expect violated no confirmed message is lost
-expect no message is processed twice

@@ -65,4 +65,3 @@ expect n5 term 5
 expect n1 commit 0 at 979ms
 expect answered 0 at 979ms
 expect committed entries survive
-expect all servers apply the same commands

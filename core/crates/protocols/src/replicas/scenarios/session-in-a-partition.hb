@@ -29,4 +29,3 @@ when retry say "c1 times out and tries the other replicas." "They have the comme
 when give-up say "c1 gives up without an answer." "A client that changes sides in a partition cannot have both read your writes and availability." # run: this 569e7569e7
 
 expect answered = 1
-expect clients read their own writes

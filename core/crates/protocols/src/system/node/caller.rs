@@ -65,6 +65,11 @@ impl Caller {
         self.links.iter_mut().for_each(|link| link.reconfigure(io));
     }
 
+    /// The attempts that have neither a reply nor a timeout yet.
+    pub fn attempts(&self) -> impl Iterator<Item = &Attempt> {
+        self.attempts.values().map(|(attempt, ..)| attempt)
+    }
+
     /// Every call has exactly one result, which is ready at once if the call was refused.
     #[inline]
     pub(super) fn take_result(&mut self) -> Option<(Waiter, Reply)> {

@@ -25,10 +25,12 @@ pub struct Ledger {
     accounts: Vec<Account>,
     /// Each node's last known occupancy, and its busy workers over time if it holds a shard.
     pub nodes: Vec<(Occupancy, Level)>,
+    /// Since when each node has been running. It is `u64::MAX` while the node is down.
+    up_since_us: Vec<u64>,
 }
 
 /// An open request hangs if it is older than this, and twice as old as any that has ended.
-const HANGING_US: u64 = secs(2);
+pub const HANGING_US: u64 = secs(2);
 
 const WHOLE: usize = 0;
 
@@ -56,6 +58,7 @@ impl Ledger {
         Ledger {
             accounts: alloc::vec![account; of_type(plan.design.types.len(), plan)],
             nodes: alloc::vec![Default::default(); plan.instances.len()],
+            up_since_us: alloc::vec![0; plan.instances.len()],
         }
     }
 
@@ -68,6 +71,13 @@ impl Ledger {
             Subject::Requests(request_type) => of_type(request_type, plan),
             _ => WHOLE,
         })
+    }
+
+    /// The part of which a node is an instance, or the replicas of which it is one.
+    pub fn subject_of(&self, node: NodeId, plan: &Plan) -> Subject {
+        let is_replica = self.nodes.get(node.index()).is_some_and(|it| it.0.is_replica);
+        let part = plan.part_of(node).id;
+        if is_replica { Subject::Replicas(part) } else { Subject::Part(part) }
     }
 
     #[inline]
@@ -113,7 +123,15 @@ impl Ledger {
             }
             Report::Returned { attempt, outcome, .. } => {
                 let link = of_link(attempt.link, plan);
-                self.update(&[link], now_us, |it| it.end(outcome, now_us - attempt.sent_us));
+                let end = |it: &mut Tally| it.end(outcome, now_us - attempt.sent_us);
+                self.update(&[link], now_us, end);
+                // A node that was down cannot report the requests that it has failed.
+                if outcome == Outcome::Timeout
+                    && let Some(to) = attempt.to
+                    && self.up_since_us[to.index()] > attempt.sent_us
+                {
+                    self.update(&[self.of_node(to, plan)], now_us, end);
+                }
             }
             Report::Lookup { is_hit } => self.update(&[own], now_us, |it| {
                 it.add(Count::Lookups, true);
@@ -176,6 +194,8 @@ impl Ledger {
 
     #[inline]
     pub fn occupy(&mut self, node: NodeId, new: Occupancy, plan: &Plan, now_us: u64) {
+        let up_since_us = &mut self.up_since_us[node.index()];
+        *up_since_us = now_us.min(*up_since_us);
         let (part, (known, busy)) = (plan.part_of(node), &mut self.nodes[node.index()]);
         let old = core::mem::replace(known, new);
         if old == new || part.kind == PartKind::Users {
@@ -201,9 +221,10 @@ impl Ledger {
         let known = self.nodes[node.index()].0;
         let idle = Occupancy { busy: 0, workers: 0, waiting: 0, entries: 0, ..known };
         self.occupy(node, idle, plan, now_us);
+        self.up_since_us[node.index()] = u64::MAX;
     }
 
-    /// `ages_us` belong to the subject's open requests, the oldest first. Those that hang count as
+    /// `ages_us` belong to the subject's open requests. Those that hang count as
     /// timeouts, or else a long timeout would hide an outage at the end of a run.
     pub fn measure(
         &self,
@@ -216,7 +237,7 @@ impl Ledger {
         let account = self.account(subject, plan)?;
         let mut tally = Tally { totals: account.series.totals(window), ..Tally::default() };
         let longest_us = tally.totals.extremes_us.map_or_default(|(_, longest_us)| longest_us);
-        let hanging = ages_us.take_while(|age_us| *age_us > HANGING_US.max(2 * longest_us));
+        let hanging = ages_us.filter(|age_us| *age_us > HANGING_US.max(2 * longest_us));
         hanging.for_each(|age_us| tally.end(Outcome::Timeout, age_us));
         let latencies_us = || {
             let mut all = account.series.latencies_us(window);
@@ -282,6 +303,7 @@ impl Ledger {
         });
         size_of_val(&*self.accounts)
             + size_of_val(&*self.nodes)
+            + size_of_val(&*self.up_since_us)
             + accounts.chain(nodes).sum::<usize>()
     }
 }

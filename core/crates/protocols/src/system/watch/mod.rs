@@ -19,7 +19,7 @@ mod traces;
 mod unsynced;
 
 pub use books::Total;
-pub use ledger::share;
+pub use ledger::{HANGING_US, share};
 pub use series::{Count, Window};
 pub use traces::waterfalls;
 
