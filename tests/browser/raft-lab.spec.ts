@@ -67,7 +67,7 @@ test("only all seeds pass a stage, and the code goes on to the next stage and th
   ]);
   await chooser.setFiles(await file.path());
   const total = page.getByRole("button", { name: "Ada, Whole course" });
-  await expect(total).toHaveAccessibleDescription(/^1 of \d+ verified$/);
+  await expect(total).toHaveAccessibleDescription(/^1 of \d+ passed$/);
   await total.click();
   const [answer] = await Promise.all([
     page.waitForEvent("popup"),

@@ -46,7 +46,7 @@ const fileOf = (name: string, content: string | Uint8Array) => ({
 const progressOf = (name: string, claims: object, code: object = {}) =>
   JSON.stringify({
     format: "happens-before progress",
-    version: 1,
+    version: 2,
     name,
     predictions: {},
     tasks: claims,
@@ -199,7 +199,7 @@ test("the teachers' table distinguishes right answers from given solutions, chea
   await expect(page.getByRole("alert")).toContainText("“cut.json” cannot be used. It is cut off");
   await expect(page.getByRole("status")).toHaveText("Replayed 5 tasks", { timeout: 120_000 });
   const total = (name: string) => page.getByRole("button", { name: `${name}, Whole course` });
-  await expect(total("Ada")).toHaveAccessibleDescription(/^2 of \d+ verified\. Has caveats$/);
+  await expect(total("Ada")).toHaveAccessibleDescription(/^2 of \d+ passed\. Has caveats$/);
   await expect(total("Bob")).toHaveAccessibleDescription(
     /0 of .*Ran the solution: 1. Claimed without proof: 1$/,
   );
@@ -329,7 +329,10 @@ test("an assignment is a link, the table scores it, and the command writes the s
 
   await page.getByRole("combobox", { name: "Chapter" }).selectOption({ index: 0 });
   const all = (await downloaded(page, "CSV by task")).buffer.toString();
-  expect(all.match(/,"Verified",/g)).toHaveLength(44);
+  expect(all.match(/,"Verified",/g)).toHaveLength(32);
+  expect(all.match(/,"Passed by earlier rules",/g)).toHaveLength(12);
+  await expect(page.getByRole("rowheader", { name: /File of version 1/ })).toHaveCount(1);
+  await expect(page.getByRole("button", { name: /Whole course: 44\/\d+, E 12$/ })).toBeVisible();
 
   // A folder for each learner, with whatever else they hand in.
   const nested = info.outputPath("nested");
@@ -355,6 +358,8 @@ test("an assignment is a link, the table scores it, and the command writes the s
   });
   expect(inShell("2>&1 | true").status).toBe(0);
   if (process.platform === "linux") expect(inShell("> /dev/full").status).toBe(3);
+  writeFileSync(join(nested, "ada", "homework.txt"), cheat.slice(0, 60));
+  expect(inShell("").status).toBe(3);
 
   writeFileSync(join(folder, "cut.json"), cheat.slice(0, 60));
   expect(grade("task")).toMatchObject({
@@ -363,4 +368,8 @@ test("an assignment is a link, the table scores it, and the command writes the s
     status: 3,
   });
   expect(grade("task", "#route/x:nothing")).toMatchObject({ stdout: "", status: 3 });
+
+  await page.goto("./#teachers/Partial:sagas,nothing");
+  await expect(page.getByRole("alert")).toContainText("that this course does not have: nothing");
+  await expect(page.getByRole("heading", { name: /^Results of/ })).toHaveCount(0);
 });

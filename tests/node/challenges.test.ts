@@ -8,7 +8,6 @@ import { solutionFileOf } from "../../scripts/build/course/programs.mjs";
 import { Engine, loadEngine } from "../../web/engine/engine.js";
 import { codeOf } from "../../web/player/scenario/program.js";
 import { labStageOf, notesIn } from "../../web/player/scenario/tasks.js";
-import { replay } from "../../web/site/answers/replay.js";
 import { lessonsOf } from "../../web/site/course/library.js";
 import { proseOf } from "../../web/site/course/model.js";
 import { isLong } from "../sample.js";
@@ -107,22 +106,6 @@ test("the course has every challenge, each with its native command", () => {
 
 test("each lesson runs the challenge that the command runs", () => {
   for (const { name, text } of steps) expect(text.split("\n")).toContain(`set challenge ${name}`);
-});
-
-test("a skipped task keeps only the credit of an earlier release, with its caveats", async () => {
-  const { text, tasks } = steps.find(({ name }) => name === "3b") ?? expect.unreachable();
-  await loadEngine(text);
-  const program = readFileSync("tests/faults/files/lab-broadcast-in-a-service.js", "utf8");
-  const goals = tasks.map(({ goal }) => goal);
-  const answer = { scenario: Engine.with_program(text, program), source: text, goals };
-  expect(replay(Engine, answer).assessments[0]?.reached).toBeUndefined();
-
-  const { assessments, caveats } = replay(Engine, { ...answer, keepsEarlierCredit: true });
-  expect(assessments[0]?.reached).toBeDefined();
-  expect(caveats).toEqual([
-    expect.stringContaining("have used lin-kv"),
-    expect.stringContaining("a short run of challenge 3b"),
-  ]);
 });
 
 test.each(steps)(

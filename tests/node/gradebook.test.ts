@@ -1,6 +1,6 @@
 // The teachers' gradebook and shared answers, with the real engine and the real course.
 import { readFileSync } from "node:fs";
-import { expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { Engine, loadAllProtocols, loadEngine, Refused } from "../../web/engine/engine.js";
 import { withSolution } from "../../web/player/scenario/tasks.js";
@@ -11,6 +11,8 @@ import { tasksOf } from "../../web/site/course/claims.js";
 import type { CourseTask } from "../../web/site/course/claims.js";
 import { taskKeys } from "../../web/site/course/keys.js";
 import { lessonsOf } from "../../web/site/course/library.js";
+import { isScored } from "../../web/site/course/model.js";
+import type { Lesson } from "../../web/site/course/model.js";
 import { readProgressFile } from "../../web/site/course/progress-file.js";
 import { proofOf } from "../../web/site/course/proof.js";
 import type { Proof } from "../../web/site/course/proof.js";
@@ -33,6 +35,7 @@ const KEY = "faults/Pauses/Pause a server.";
 const PAUSE = "+at 5ms pause n1";
 
 const fileOf = (name: string, tasks: [string, Proof | null][]) => ({
+  version: 2,
   name,
   exported: "",
   predictions: new Map(),
@@ -57,7 +60,16 @@ async function gradeAll(gradebook: Gradebook): Promise<number> {
   return replays;
 }
 
-const own = (...patch: string[]): Proof => ({ patch, usedSolution: false });
+async function gradeOf(course: readonly Lesson[], key: string, proof: Proof) {
+  const gradebook = new Gradebook(course);
+  gradebook.add("a.json", fileOf("Ada", [[key, proof]]));
+  await gradeAll(gradebook);
+  return gradebook.learners[0]?.entries.values().next().value?.grade;
+}
+
+const own = (...patch: string[]): Proof => ({ version: 2, patch, usedSolution: false });
+const earlier = (proof: Proof): Proof => ({ ...proof, version: 1 });
+
 const EASIER = ['-goal "Pause a server." after 1 pause', '+goal "Pause a server." leader'];
 
 test.each([
@@ -67,6 +79,7 @@ test.each([
     { status: "verified", changes: [{ before: "", after: "at 5ms pause n1" }] },
   ],
   ["the given solution", { ...own(PAUSE), usedSolution: true }, { status: "solution" }],
+  ["a right answer of version 1", earlier(own(PAUSE)), { status: "verified" }],
   ["older progress", null, { status: "unproven" }],
   ["an empty claim", own(), { status: "failed", reason: "The run does not reach the goal." }],
   [
@@ -119,7 +132,9 @@ test.each([
   await gradeAll(gradebook);
   const chapters = [{ number: 1, title: "One", introduction: "", lessons: [lesson] }];
   const start = `${cell},"'=a.json",1,"faults"`;
-  expect(lessonsCsv(gradebook.learners, chapters).split("\r\n")[1]).toBe(`${start},1,1,0,0,0,""`);
+  expect(lessonsCsv(gradebook.learners, chapters).split("\r\n")[1]).toBe(
+    `${start},1,1,0,0,0,"",0,2`,
+  );
   expect(tasksCsv(gradebook.learners, chapters).split("\r\n")[1]).toMatch(
     `${start},"Pauses","Pause a server.","Verified",`,
   );
@@ -140,13 +155,14 @@ const lessons = lessonsOf(compileCourse().course);
 function solved({
   lesson: its,
   step: at,
-  task: { goal, solution, program },
+  task: { goal, solution, program, question },
 }: CourseTask): [string, Proof] {
   const proof =
     program === undefined
       ? proofOf(at.text, withSolution(at.text, solution), false)
       : { ...own(), program };
-  return [taskKeys(its, at, goal)[0], proof];
+  const answer = question?.options[question.answer];
+  return [taskKeys(its, at, goal)[0], answer === undefined ? proof : { ...proof, answer }];
 }
 
 test.each(sample(lessons, 8))(
@@ -160,29 +176,31 @@ test.each(sample(lessons, 8))(
     const entries = [...(gradebook.learners[0]?.entries.values() ?? [])];
     expect(
       entries.map(({ claim, grade }) => [claim.task.goal, grade.reason ?? grade.status]),
-    ).toEqual(tasksOf([real]).map((it) => [it.task.goal, "verified"]));
+    ).toEqual(
+      tasksOf([real]).flatMap((it) => (isScored(it.task) ? [[it.task.goal, "verified"]] : [])),
+    );
   },
 );
 
 test.each([
-  ["basic.json", 44, []],
-  ["used-solution.json", 47, ["solution"]],
-  ["answers.json", 6, ["failed"]],
-  ["essentials-12.json", 25, Array<string>(6).fill("failed")],
-  ["essentials-15.json", 34, []],
-])("the stored %s has its %i verified answers", async (name, verified, others) => {
-  const content = readFileSync(`tests/stored/progress-1/${name}`, "utf8");
+  ["progress-1/basic.json", { verified: 32, earlier: 12 }],
+  ["progress-1/used-solution.json", { verified: 21, earlier: 26, solution: 1 }],
+  ["progress-1/answers.json", { verified: 2, earlier: 4, failed: 1 }],
+  ["progress-1/essentials-12.json", { verified: 21, earlier: 4, failed: 6 }],
+  ["progress-1/essentials-15.json", { verified: 34 }],
+  ["progress-2/both-versions.json", { verified: 5, earlier: 4, failed: 1 }],
+])("the stored %s keeps its credit: %j", async (path, counts) => {
+  const content = readFileSync(`tests/stored/${path}`, "utf8");
   const gradebook = new Gradebook(lessons);
   gradebook.add("a.json", await readProgressFile(new File([content], "a.json")));
   await gradeAll(gradebook);
-  const entries = [...(gradebook.learners[0]?.entries.values() ?? [])];
-  expect(entries).toHaveLength(verified + others.length);
-  expect(entries.map(({ grade }) => grade.status).filter((it) => it !== "verified")).toEqual(
-    others,
+  const { all: _, ...tally } = tallyOf(gradebook.learners[0] ?? expect.unreachable(), lessons);
+  expect(Object.fromEntries(Object.entries(tally).filter(([, count]) => count > 0))).toEqual(
+    counts,
   );
 });
 
-test("a question's first answer is graded, watching is not, and earlier proofs count as they did", async () => {
+test("a question's first answer is graded, watching is not, and only version 1 keeps its credit for either", async () => {
   const asking = { ...task, question: { options: ["Two", "Four"], answer: 1 } };
   const watching = { ...taskWith("Watch."), solution: "watch" };
   const both = stepWith("Pauses", TEXT, [asking, watching]);
@@ -205,20 +223,92 @@ test("a question's first answer is graded, watching is not, and earlier proofs c
   gradebook.add(
     "z",
     fileOf("z", [
-      [KEY, own(PAUSE)],
+      [KEY, earlier(own(PAUSE))],
       ["faults/Pauses/Watch.", null],
     ]),
   );
+  const edited = fileOf("zz", [
+    [KEY, own(PAUSE)],
+    ["faults/Pauses/Watch.", own()],
+  ]);
+  gradebook.add("without its answer", edited);
   await gradeAll(gradebook);
   expect(gradebook.learners.map((it) => tallyOf(it, course))).toMatchObject([
     { all: 1, verified: 1 },
     { all: 1, failed: 1 },
     { all: 1, failed: 1 },
-    { all: 2, verified: 1, unproven: 1 },
+    { all: 2, earlier: 1, unproven: 1 },
+    { all: 1, failed: 1 },
   ]);
   expect(gradebook.learners[2]?.entries.get(asking)?.grade.reason).toContain(
     "“Two” instead of “Four”",
   );
+});
+
+test.each([
+  ["right", 1, { version: 2, answer: "Four" }, "verified"],
+  ["wrong", 0, { version: 1 }, "earlier"],
+])("earlier credit outlasts a new solution with a %s answer", async (_, place, proof, status) => {
+  const asking = { ...task, question: { options: ["Two", "Four"], answer: 1 } };
+  const at = stepWith("Pauses", TEXT, [asking]);
+  const only = lessonWith("faults", [at]);
+  const { progress, collect } = await openBrowser(
+    new Map([
+      ["happens-before.course", JSON.stringify({ [KEY]: "" })],
+      [`happens-before.proof.${KEY}`, JSON.stringify({ patch: [PAUSE], usedSolution: false })],
+    ]),
+  );
+  progress.addTask(only, at, task.goal, {
+    scenario: `${TEXT}at 9ms pause n2\n`,
+    usedSolution: false,
+  });
+  expect(progress.isDone(only)).toBe(true);
+  progress.answerTask(only, at, asking, place);
+  const exported = collect([only], "Ada").tasks.get(KEY) ?? expect.unreachable();
+  vi.unstubAllGlobals();
+  expect(exported).toMatchObject(proof);
+  expect((await gradeOf([only], KEY, exported))?.status).toBe(status);
+});
+
+const programIn = (name: string) => readFileSync(`tests/faults/files/${name}.js`, "utf8");
+const IDS_FROM_A_SERVICE = `const node = require("./node");
+node.on("generate", async (request) => {
+  const { ts } = await node.rpc("lin-tso", { type: "ts" });
+  node.reply(request, { type: "generate_ok", id: ts });
+});
+node.main();`;
+
+describe.each([
+  ["2", IDS_FROM_A_SERVICE, /have used lin-tso/],
+  ["3b", programIn("lab-broadcast-in-a-service"), /have used lin-kv/],
+])("a program that skips the task of challenge %s", (name, program, why) => {
+  const found = tasksOf(lessons).find((it) => it.step.text.includes(`set challenge ${name}\n`));
+  const [key] = solved(found ?? expect.unreachable());
+
+  test.each([[[]], [["+set judge-task off"]], [[`-set challenge ${name}`]]])(
+    "fails with the patch %j",
+    async (patch) => {
+      expect((await gradeOf(lessons, key, { ...own(...patch), program }))?.status).toBe("failed");
+    },
+  );
+
+  test("keeps the credit of version 1, with the reason", async () => {
+    expect(await gradeOf(lessons, key, earlier({ ...own(), program }))).toMatchObject({
+      status: "earlier",
+      reason: expect.stringMatching(why),
+    });
+  });
+});
+
+test("a Raft lab's program that holds no election fails today", async () => {
+  const found = tasksOf(lessons).find((it) => it.step.title === "Write the election");
+  const [key] = solved(found ?? expect.unreachable());
+  expect(
+    await gradeOf(lessons, key, { ...own(), program: programIn("lab-no-election") }),
+  ).toMatchObject({
+    status: "failed",
+    reason: expect.stringContaining("no election was judged"),
+  });
 });
 
 const realCourse = compileCourse().course;
@@ -226,20 +316,23 @@ const realLessons = lessonsOf(realCourse);
 const formerTasks = tasksOf(realLessons.map((it) => ({ ...it, steps: it.formerSteps ?? [] })));
 
 test.each(formerTasks.map((it) => ({ ...it, name: `${it.lesson.name}: ${it.task.goal}` })))(
-  "the answer to a task that has been replaced is still graded by it: $name",
+  "the answer to a task that has been replaced is graded by it, in version 1 only: $name",
   async (former) => {
     const { solution, question, goal } = former.task;
     const [key] = taskKeys(former.lesson, former.step, goal);
     const proof = proofOf(former.step.text, withSolution(former.step.text, solution), false);
-    const statusOf = async (answer: string | undefined) => {
-      const gradebook = new Gradebook(realLessons);
-      gradebook.add("a.json", fileOf("A", [[key, answer ? { ...proof, answer } : proof]]));
-      await gradeAll(gradebook);
-      return [...(gradebook.learners[0]?.entries.values() ?? [])].map(({ grade }) => grade.status);
-    };
-    expect(await statusOf(question?.options[question.answer])).toEqual(["verified"]);
+    const statusOf = async (version: number, answer: string | undefined) =>
+      (await gradeOf(realLessons, key, { ...proof, version, ...(answer && { answer }) }))?.status;
+    const right = question?.options[question.answer];
+    // It may happen to solve today's task too. Watching has no grade today.
+    const today = await statusOf(2, right);
+    expect(today).toBeOneOf(["failed", "verified", undefined]);
+    expect(await statusOf(1, right)).toBeOneOf([
+      "earlier",
+      today === "verified" ? today : "earlier",
+    ]);
     if (question)
-      expect(await statusOf(question.options.at(question.answer - 1))).toEqual(["failed"]);
+      expect(await statusOf(1, question.options.at(question.answer - 1))).toBe("failed");
   },
 );
 

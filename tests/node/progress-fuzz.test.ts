@@ -21,6 +21,7 @@ const read = (content: BlobPart) => readProgressFile(new File([content], "fuzz.j
 /** Checks that a file survives a round trip, and returns its text. */
 async function checkRoundTrip(): Promise<string> {
   const progress = {
+    version: 2,
     name: "Zoë",
     exported: "2026-01-02T03:04:05.678Z",
     predictions: new Map([[mutate("paxos"), mutate("X")]]),

@@ -29,6 +29,7 @@ test("solving a task oneself replaces the given solution, but never the reverse"
   progress.addTask(lesson, step, "Win.", given);
   const reloaded = (await openBrowser(stored)).progress;
   expect(reloaded.proofOf(lesson, step, "Win.")).toEqual({
+    version: 2,
     patch: [" protocol maelstrom", "+loss 1%"],
     usedSolution: false,
   });
@@ -74,9 +75,10 @@ test("an import never removes progress", async () => {
   progress.addTask(lesson, step, "Lose.", given);
   progress.answer(lesson, "Yes");
   setCodeOfStep(lesson, step, "local();");
-  const theirs = { patch: ["+loss 3%"], usedSolution: false };
+  const theirs = { version: 2, patch: ["+loss 3%"], usedSolution: false };
   const merged = merge(
     {
+      version: 2,
       name: "Ada",
       exported: "",
       predictions: new Map([["lesson", "No"]]),

@@ -63,6 +63,7 @@ test.each([
   ["progress-1/answers.json", 7],
   ["progress-1/essentials-12.json", 31],
   ["progress-1/essentials-15.json", 34],
+  ["progress-2/both-versions.json", 10],
 ])("%s is imported with its %i tasks and its predictions", async (path, count) => {
   const content = read(path);
   const file = await readProgressFile(new File([content], "progress.json"));
@@ -71,11 +72,13 @@ test.each([
   const { predictions, tasks: proofs } = collect(lessons, "");
   expect(Object.fromEntries(predictions)).toEqual(inPresentWords(JSON.parse(content).predictions));
   expect([...proofs.values()].filter(Boolean)).toHaveLength(count);
+  expect(new Set(proofs.values())).toEqual(new Set(file.tasks.values()));
 });
 
 test.each([
   ["browser-1/designs-and-review.json", 48, "progress-1/used-solution.json"],
   ["browser-1/answers.json", 7, "progress-1/answers.json"],
+  ["browser-1/both-versions.json", 10, "progress-2/both-versions.json"],
 ])("%s has the %i tasks and the predictions of %s", async (path, count, file) => {
   const storage = json(path);
   const { collect, progress, stored } = await openBrowser(new Map(Object.entries(storage)));
@@ -86,6 +89,18 @@ test.each([
   const predicted = lessons.filter(({ name }) => predictions.has(name));
   expect(predicted.filter((it) => !progress.isDone(it) || !progress.predicted(it))).toEqual([]);
   expect(Object.fromEntries(stored)).toEqual(storage);
+});
+
+test("an export has version 2, and each proof keeps the version that it was found under", async () => {
+  const content = read("progress-2/both-versions.json");
+  const file = await readProgressFile(new File([content], "progress.json"));
+  const versions = [...file.tasks.values()].map((proof) => proof?.version);
+  expect(new Set(versions)).toEqual(new Set([1, 2]));
+  const home = await openBrowser(new Map(Object.entries(json("browser-1/both-versions.json"))));
+  expect(home.collect(lessons, "")).toMatchObject({ version: 2, tasks: file.tasks });
+  const { merge, collect } = await openBrowser();
+  merge(file, lessons);
+  expect(collect(lessons, "").tasks).toEqual(file.tasks);
 });
 
 test("essentials that were done stay done, with the tasks and predictions of their file", async () => {
@@ -132,7 +147,7 @@ test("the proofs of the whole course take a tenth of a browser's storage at most
     const scenario =
       program === undefined
         ? withSolution(step.text, solution)
-        : scenarioOf(step.text, { patch: [], program, usedSolution: false });
+        : scenarioOf(step.text, { version: 2, patch: [], program, usedSolution: false });
     progress.addTask(lesson, step, goal, { scenario, usedSolution: false });
   }
   expect(stored.size).toBe(tasks.filter(({ task }) => isScored(task)).length + 1);

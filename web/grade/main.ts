@@ -10,7 +10,7 @@ import { Itinerary } from "../site/course/itinerary.js";
 import { lessonsOf } from "../site/course/library.js";
 import { loadCourse } from "../site/course/load.js";
 import type { Course, Lesson } from "../site/course/model.js";
-import { BadFile, readProgressFile } from "../site/course/progress-file.js";
+import { BadFile, readProgressFile, resemblesProgressFile } from "../site/course/progress-file.js";
 import { routeOf } from "../site/common/routes.js";
 import { lessonsCsv, narrowed, predictionsCsv, tasksCsv } from "../site/teachers/csv.js";
 import { Gradebook } from "../site/teachers/gradebook.js";
@@ -54,14 +54,16 @@ async function addFolder(gradebook: Gradebook, folder: string): Promise<void> {
       report("warning", texts.fileSkipped(name, skipped));
       continue;
     }
+    // Learners hand in other files too, but one that cannot be read may hold their work.
+    let mayBeProgress = true;
     try {
       const file = new File([await openAsBlob(join(folder, name))], name);
+      mayBeProgress = /\.json\b/i.test(basename(name)) || (await resemblesProgressFile(file));
       gradebook.add(name, await readProgressFile(file));
     } catch (error: unknown) {
       const problem =
         error instanceof BadFile ? error.message : texts.badFile(name, causeOf(error));
-      // Learners hand in other files too. Only one that is named like a progress file must be one.
-      if (/\.json\b/i.test(basename(name))) complain(problem);
+      if (mayBeProgress) complain(problem);
       else report("warning", problem);
     }
   }

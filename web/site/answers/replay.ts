@@ -15,8 +15,8 @@ export interface Answer {
   readonly source: string;
   /** The goals of interest. The replay stops once all of them count. */
   readonly goals: readonly string[];
-  /** Earlier releases passed a program that had skipped its task, and that credit stays. */
-  readonly keepsEarlierCredit?: boolean;
+  /** Passes a program that has skipped its task, as the rules of version 1 did. */
+  readonly maySkipTask?: boolean;
 }
 
 export interface Replayed {
@@ -24,6 +24,8 @@ export interface Replayed {
   readonly changes: ReturnType<Engine["changes"]>;
   /** What the test of a program has not shown, in the words that its author saw. */
   readonly caveats: readonly string[];
+  /** What is missing, if it passes only because of `maySkipTask`. */
+  readonly skipped?: string | undefined;
 }
 
 /** An answer without an `end` may have been watched for long before it reached its goal. */
@@ -34,12 +36,10 @@ const FIRST_STRIDE_US = 1_000_000;
 export function replay(Simulator: EngineClass, answer: Answer): Replayed {
   const today = replayOnce(Simulator, answer);
   const isChallenge = readSetting(answer.source, "set challenge") !== undefined;
-  if (hasPassed(today) || !isChallenge || !answer.keepsEarlierCredit) return today;
+  if (hasPassed(today) || !isChallenge || !answer.maySkipTask) return today;
   const [scenario, source] = [withoutTask(answer.scenario), withoutTask(answer.source)];
   const earlier = replayOnce(Simulator, { ...answer, scenario, source });
-  if (!hasPassed(earlier)) return today;
-  const caveats = [texts.passesEarlierRules(today.why), ...earlier.caveats];
-  return { ...earlier, changes: today.changes, caveats };
+  return hasPassed(earlier) ? { ...earlier, changes: today.changes, skipped: today.why } : today;
 }
 
 const hasPassed = ({ assessments }: Replayed): boolean =>
@@ -62,6 +62,7 @@ function replayOnce(Simulator: EngineClass, answer: Answer): Replayed & { why: s
         assessments,
         changes: engine.changes(source),
         caveats: [...tests.flatMap(({ caveats }) => caveats), ...caveatsIn(engine)],
+        skipped: tests.find(({ skipped }) => skipped !== undefined)?.skipped,
         why: whyNotIn(engine),
       });
       if (tested.length > 0 && tested.length === goals.length) return result(tested);
@@ -91,29 +92,29 @@ const whyNotIn = (engine: Engine): string =>
 /** A stage of the Raft lab takes only the program from an answer, and plays it with all its seeds. */
 function testedInLab(
   task: Task,
-  { scenario, keepsEarlierCredit }: Answer,
-): { assessment: Assessment; caveats: string[] } | undefined {
+  { scenario, maySkipTask }: Answer,
+): { assessment: Assessment; caveats: string[]; skipped?: string | undefined } | undefined {
   const stage = labStageOf(task);
   if (stage === undefined) return undefined;
   const { goal } = task;
   const test = labTest(stage, codeOf(scenario));
   try {
-    const excused = new Set<string>();
+    let skipped: string | undefined;
     for (const seed of test.seeds()) {
       const failure = test.play(seed);
       if (failure === undefined) continue;
-      if (!(failure.lacks_evidence && keepsEarlierCredit)) {
+      if (!(failure.lacks_evidence && maySkipTask)) {
         const objection = texts.failsWithSeed(seed, failure.reason);
         return {
           assessment: { goal, reached: undefined, objection, explanation: "" },
           caveats: [],
         };
       }
-      excused.add(texts.passesEarlierRules(failure.reason));
+      skipped ??= failure.reason;
     }
-    const caveats = [...excused, ...test.caveats([test.coverage()])];
+    const caveats = test.caveats([test.coverage()]);
     const explanation = [task.explanation, ...caveats].join(" ");
-    return { assessment: { goal, reached: 0, objection: "", explanation }, caveats };
+    return { assessment: { goal, reached: 0, objection: "", explanation }, caveats, skipped };
   } finally {
     test.free();
   }

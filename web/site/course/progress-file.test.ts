@@ -1,13 +1,18 @@
 import { expect, test } from "vitest";
-import { progressText, readProgressFile } from "./progress-file.js";
+import { progressText, readProgressFile, resemblesProgressFile } from "./progress-file.js";
 import type { ProgressFile } from "./progress-file.js";
 
 const PROGRESS: ProgressFile = {
+  version: 2,
   name: "Zoë 李",
   exported: "2026-01-02T03:04:05.678Z",
   predictions: new Map([["paxos", "X"]]),
   tasks: new Map([
-    ["paxos/One round/Win.", { patch: ["+loss 1%"], program: "a();\nb();", usedSolution: false }],
+    [
+      "paxos/One round/Win.",
+      { version: 2, patch: ["+loss 1%"], program: "a();\nb();", usedSolution: false },
+    ],
+    ["paxos/One round/Lose.", { version: 1, patch: [], usedSolution: true }],
     ["__proto__", null],
   ]),
   code: new Map([["echo/Echo", "a();\n\tb();"]]),
@@ -32,6 +37,18 @@ test.each([
   expect(await read(content)).toEqual(PROGRESS);
 });
 
+test.each([1, 2])("a proof that names no version has that of its file, %i", async (version) => {
+  const tasks = { a: { patch: [], usedSolution: false } };
+  const file = await read(JSON.stringify({ ...JSON.parse(TEXT), version, tasks }));
+  expect([file.version, file.tasks.get("a")?.version]).toEqual([version, version]);
+});
+
+test("a progress file that cannot be used is still told from other files", async () => {
+  const contents = [TEXT.slice(0, 60), utf16(`\uFEFF${TEXT}`), "%PDF", ""];
+  const found = await Promise.all(contents.map((it) => resemblesProgressFile(new Blob([it]))));
+  expect(found).toEqual([true, true, false, false]);
+});
+
 const manyTasks = Object.fromEntries(Array.from({ length: 20_000 }, (_, k) => [k, null]));
 
 test.each([
@@ -40,11 +57,15 @@ test.each([
   ["not a progress file", "null"],
   ["not a progress file", "[".repeat(1_000_000)],
   ["cut off", TEXT.slice(0, 200)],
-  ["newer version", withField("version", 2)],
+  ["newer version", withField("version", 3)],
   ["“version”", withField("version", "one")],
   ["“name”", withField("name", "x".repeat(101))],
   ["“tasks” is missing", withField("tasks", [])],
   ["“a/b/c” in its field “tasks”", withField("tasks", { "a/b/c": { patch: 1 } })],
+  [
+    "“a” in its field “tasks”",
+    withField("tasks", { a: { version: 0, patch: [], usedSolution: false } }),
+  ],
   ["“a/b” in its field “code”", withField("code", { "a/b": "x".repeat(500_000) })],
   ["more than 10000 entries", withField("tasks", manyTasks)],
   ["larger than 10 MB", new Uint8Array(11e6)],

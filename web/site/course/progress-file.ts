@@ -2,10 +2,11 @@
 // docs/reference/assignments-and-grading.md.
 
 import * as texts from "../../texts/pages.js";
-import { readProof } from "./proof.js";
+import { isVersion, readProof, VERSION } from "./proof.js";
 import type { Proof } from "./proof.js";
 
 export interface ProgressFile {
+  readonly version: number;
   readonly name: string;
   /** When it was exported, in ISO 8601; may be empty. */
   readonly exported: string;
@@ -21,7 +22,6 @@ export interface ProgressFile {
 export class BadFile extends Error {}
 
 const FORMAT = "happens-before progress";
-const VERSION = 1;
 /** More than a browser's storage can hold. */
 const LARGEST_MB = 10;
 const MOST_ENTRIES = 10_000;
@@ -29,11 +29,14 @@ const MOST_ENTRIES = 10_000;
 const LONGEST_TEXT = 400_000;
 export const LONGEST_NAME = 100;
 const LONGEST_QUOTE = 80;
+/** The field `format` comes first, so it is within this many bytes. */
+const START_BYTES = 200;
 
-export function progressText({ name, exported, predictions, tasks, code }: ProgressFile): string {
+export function progressText(progress: ProgressFile): string {
+  const { version, name, exported, predictions, tasks, code } = progress;
   const file = {
     format: FORMAT,
-    version: VERSION,
+    version,
     name,
     exported,
     predictions: Object.fromEntries(predictions),
@@ -54,6 +57,11 @@ export async function readProgressFile(file: File): Promise<ProgressFile> {
   }
 }
 
+/** Whether a file begins like a progress file, in UTF-8 or UTF-16, even if it cannot be used. */
+export async function resemblesProgressFile(file: Blob): Promise<boolean> {
+  return (await file.slice(0, START_BYTES).text()).replaceAll("\0", "").includes(FORMAT);
+}
+
 function decoded(bytes: Uint8Array): string {
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
@@ -65,16 +73,17 @@ function decoded(bytes: Uint8Array): string {
 function progressIn(text: string): ProgressFile {
   const { format, version, name, exported, predictions, tasks, code } = fieldsOf(text);
   if (format !== FORMAT) throw new BadFile(texts.notAProgressFile);
-  if (typeof version === "number" && version > VERSION) throw new BadFile(texts.fileIsNewer);
-  if (version !== VERSION) throw new BadFile(texts.badField("version"));
+  if (!isVersion(version)) throw new BadFile(texts.badField("version"));
+  if (version > VERSION) throw new BadFile(texts.fileIsNewer);
   if (typeof name !== "string" || name.length > LONGEST_NAME)
     throw new BadFile(texts.badName(LONGEST_NAME));
   const date = new Date(typeof exported === "string" ? exported : "");
   return {
+    version,
     name: name.replaceAll(/[\s\p{Cc}]+/gu, " ").trim(),
     exported: Number.isNaN(date.getTime()) ? "" : date.toISOString(),
     predictions: mapOf("predictions", predictions, readText),
-    tasks: mapOf("tasks", tasks, readTask),
+    tasks: mapOf("tasks", tasks, (task) => readTask(task, version)),
     code: mapOf("code", code, readText),
   };
 }
@@ -98,9 +107,9 @@ function fieldsOf(text: string): Record<string, unknown> {
 const readText = (value: unknown): string | undefined =>
   typeof value === "string" && value.length <= LONGEST_TEXT ? value : undefined;
 
-function readTask(value: unknown): Proof | null | undefined {
+function readTask(value: unknown, version: number): Proof | null | undefined {
   if (value === null) return null;
-  const proof = readProof(value);
+  const proof = readProof(value, version);
   const isSmall = proof && proof.patch.length <= MOST_ENTRIES;
   return isSmall && JSON.stringify(proof).length <= LONGEST_TEXT ? proof : undefined;
 }

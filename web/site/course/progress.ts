@@ -5,7 +5,7 @@ import type { Itinerary } from "./itinerary.js";
 import { answerCalled, taskKeys } from "./keys.js";
 import { isScored } from "./model.js";
 import type { Lesson, LessonTask, Predicted, Step } from "./model.js";
-import { proofOf, readProof } from "./proof.js";
+import { proofOf, readProof, VERSION } from "./proof.js";
 import type { Proof } from "./proof.js";
 import { erase, readJson, write } from "./store.js";
 
@@ -28,6 +28,8 @@ const seenKey = (taskKey: string): string => `${taskKey}/seen`;
 
 class Progress {
   #entries = stored();
+  /** By task: a solution that replaces earlier credit once its question has the right answer. */
+  readonly #heldBack = new Map<string, Solved>();
   /** Grows with each change. */
   revision = 0;
 
@@ -56,16 +58,28 @@ class Progress {
 
   addTask(lesson: Lesson, step: Step, goal: string, solved?: Solved): void {
     const task = step.tasks.find((it) => it.goal === goal);
+    const [key] = taskKeys(lesson, step, goal);
     if (task && !isScored(task)) {
-      this.#entries.set(seenKey(taskKeys(lesson, step, goal)[0]), "");
+      this.#entries.set(seenKey(key), "");
       this.#save();
       return;
     }
     const proof = solved && proofOf(step.text, solved.scenario, solved.usedSolution);
-    const isNew = !this.hasCredit(lesson, step, goal);
+    if (!proof || !task?.question) {
+      this.addProof(lesson, step, goal, proof);
+      return;
+    }
     // Solving it again gives no second try at its question.
-    const answer = task?.question && isNew ? "" : this.proofOf(lesson, step, goal)?.answer;
-    this.addProof(lesson, step, goal, proof && answer !== undefined ? { ...proof, answer } : proof);
+    const chosen = this.answerToTask(lesson, step, task);
+    const answer = task.question.options[chosen] ?? "";
+    if (chosen !== task.question.answer && this.#hasEarlierCredit(lesson, step, goal))
+      this.#heldBack.set(key, solved);
+    else this.addProof(lesson, step, goal, { ...proof, answer });
+  }
+
+  #hasEarlierCredit(lesson: Lesson, step: Step, goal: string): boolean {
+    const version = this.proofOf(lesson, step, goal)?.version ?? 1;
+    return version < VERSION && this.hasCredit(lesson, step, goal);
   }
 
   /** Marks a task as done. Only an answer of the learner's own replaces what is known about it. */
@@ -83,7 +97,7 @@ class Progress {
   /** How a task was done. Progress from before proofs were kept has none. */
   proofOf(lesson: Lesson, step: Step, goal: string): Proof | undefined {
     const key = taskKeys(lesson, step, goal).find((it) => this.#entries.has(it));
-    return key === undefined ? undefined : readProof(readJson(proofKey(key)));
+    return key === undefined ? undefined : readProof(readJson(proofKey(key)), 1);
   }
 
   /** Whether the task has only ever been done with "Run the solution". */
@@ -152,6 +166,8 @@ class Progress {
     this.#save();
     const proof = this.proofOf(lesson, step, goal);
     if (proof?.answer === "") write(proofKey(key), JSON.stringify({ ...proof, answer }));
+    const solved = this.#heldBack.get(key);
+    if (solved) this.addTask(lesson, step, goal, solved);
   }
 
   /** The name of the lesson in which the reader last worked; empty if there is none. */
@@ -172,6 +188,7 @@ class Progress {
   reset(): void {
     for (const key of this.#entries.keys()) erase(proofKey(key));
     this.#entries.clear();
+    this.#heldBack.clear();
     this.#save();
   }
 

@@ -38,7 +38,11 @@ test("a proof holds only what matters to the run", () => {
   const reworded = STEP.replace("A # is", "This is")
     .replace("Retries", "Mine")
     .replaceAll("\n", "\r\n");
-  expect(proofOf(STEP, `${reworded}# a note\n`, true)).toEqual({ patch: [], usedSolution: true });
+  expect(proofOf(STEP, `${reworded}# a note\n`, true)).toEqual({
+    version: 2,
+    patch: [],
+    usedSolution: true,
+  });
   expect(proofOf(STEP, STEP.replace("20%", "0%"), false).patch).toEqual([
     " protocol rpc",
     "+loss 0%",
@@ -87,4 +91,4 @@ test.each([
   { patch: [] },
   { patch: ["loss 0%"], usedSolution: false },
   { patch: [], program: 1, usedSolution: true },
-])("%j is no proof", (value) => expect(readProof(value)).toBeUndefined());
+])("%j is no proof", (value) => expect(readProof(value, 1)).toBeUndefined());

@@ -13,15 +13,21 @@ import {
   wordsOf,
 } from "../../shared/scenario-line.js";
 
+/** The version of today's proofs and progress files. It grows whenever grading becomes stricter or a
+ * task is replaced, because only a proof of an earlier version is tried by earlier rules. */
+export const VERSION = 2;
+
 export interface Proof {
+  /** The version that was current when the task was solved. Imports and exports keep it. */
+  readonly version: number;
   /** Lines as in a unified diff: "+" adds one, "-" removes one, and " " says where. */
   readonly patch: readonly string[];
   /** The nodes' program, if it is not the step's own. */
   readonly program?: string;
   /** The learner pressed "Run the solution". */
   readonly usedSolution: boolean;
-  /** Their first answer to the task's question; empty if they have given none. Proofs from before
-   * questions were graded lack it. */
+  /** Their first answer to the task's question; empty if they have given none. A proof of
+   * version 1 may lack it. */
   readonly answer?: string;
 }
 
@@ -41,7 +47,7 @@ export function proofOf(original: string, scenario: string, usedSolution: boolea
   const patch = patchBetween(essentialLines(original), essentialLines(scenario));
   const program = programOf(scenario).source.trimEnd();
   const isOwn = program !== programOf(original).source.trimEnd();
-  return isOwn ? { patch, program, usedSolution } : { patch, usedSolution };
+  return { version: VERSION, patch, ...(isOwn && { program }), usedSolution };
 }
 
 /** Actions at the same instant happen in the order of their lines, so the patch keeps that order. */
@@ -120,14 +126,19 @@ export function scenarioOf(original: string, proof: Proof): string {
   return `${[...result, ...promisesOf(original), ...code].join("\n")}\n`;
 }
 
-/** The proof in a JSON value, or undefined if it is not one. */
-export function readProof(value: unknown): Proof | undefined {
-  const { patch, program, usedSolution, answer }: Record<string, unknown> = { ...Object(value) };
+export const isVersion = (value: unknown): value is number =>
+  typeof value === "number" && Number.isInteger(value) && value >= 1;
+
+/** The proof in a JSON value, or undefined if it is not one. `implied` is its version if it names none. */
+export function readProof(value: unknown, implied: number): Proof | undefined {
+  const fields: Record<string, unknown> = { ...Object(value) };
+  const { version = implied, patch, program, usedSolution, answer } = fields;
+  if (!isVersion(version)) return undefined;
   if (!Array.isArray(patch) || typeof usedSolution !== "boolean") return undefined;
   if (!patch.every((entry): entry is string => typeof entry === "string" && /^[-+ ]./.test(entry)))
     return undefined;
   if (answer !== undefined && typeof answer !== "string") return undefined;
-  const proof = { patch, usedSolution, ...(answer === undefined ? {} : { answer }) };
+  const proof = { version, patch, usedSolution, ...(answer === undefined ? {} : { answer }) };
   if (program === undefined) return proof;
   return typeof program === "string" ? { ...proof, program } : undefined;
 }

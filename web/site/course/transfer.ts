@@ -5,6 +5,7 @@ import { answerCalled, stepKeys, taskKeys, wordsOf } from "./keys.js";
 import type { Lesson, Step } from "./model.js";
 import type { ProgressFile } from "./progress-file.js";
 import { progress } from "./progress.js";
+import { VERSION } from "./proof.js";
 import { codeOfStep, setCodeOfStep } from "./saved-code.js";
 
 /** A step for which the browser and the file have different programs. The browser's is kept. */
@@ -42,6 +43,7 @@ export function collect(lessons: readonly Lesson[], name: string): ProgressFile 
     return program === undefined ? [] : [[stepKeys(lesson, step)[0], program] as const];
   });
   return {
+    version: VERSION,
     name,
     exported: new Date().toISOString(),
     predictions: new Map(predictions),

@@ -119,7 +119,7 @@ class Teachers implements Page {
     const { missing = [], lessons = [] } = assignment ?? {};
     if (missing.length > 0) this.#problems.push(texts.lessonsMissing(missing));
     else if (lessons.length === 0) this.#problems.push(texts.noSuchRoute(name));
-    if (assignment === undefined || lessons.length === 0) return;
+    if (assignment === undefined || lessons.length === 0 || missing.length > 0) return;
     const known = this.#scopes.findIndex((it) => it.assignment?.route?.name === name);
     this.#scope = known < 0 ? this.#scopes.push(scopeOf(assignment)) - 1 : known;
     this.#selected = undefined;

@@ -36,26 +36,27 @@ function rowsOf(
 
 export function lessonsCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {
   const rows = rowsOf(learners, chapters, (learner, lesson) => {
-    const { all, verified, solution, failed, unproven } = tallyOf(learner, [lesson]);
-    return [[all, verified, solution, failed, unproven, caveatsOf(learner, [lesson]).join(" ")]];
+    const { all, verified, solution, failed, unproven, earlier } = tallyOf(learner, [lesson]);
+    const caveats = caveatsOf(learner, [lesson]).join(" ");
+    return [[all, verified, solution, failed, unproven, caveats, earlier, learner.version]];
   });
-  const { verified, solution, failed, unproven } = texts.statusNames;
-  return csvOf([
-    [...texts.csvColumns, texts.csvTasks, verified, solution, failed, unproven, texts.csvCaveats],
-    ...rows,
-  ]);
+  const { verified, solution, failed, unproven, earlier } = texts.statusNames;
+  const results = [verified, solution, failed, unproven, texts.csvCaveats, earlier];
+  return csvOf([[...texts.csvColumns, texts.csvTasks, ...results, texts.csvFileVersion], ...rows]);
 }
 
 export function tasksCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {
   const rows = rowsOf(learners, chapters, (learner, lesson) =>
     gradedTasks(learner, [lesson]).map(({ step, task }) => {
       const grade = learner.entries.get(task)?.grade;
-      const { status, caveats = [], reason = caveats.join(" "), changes = [] } = grade ?? {};
+      const { status, reason = [], caveats = [], changes = [] } = grade ?? {};
       const result = status ? texts.statusNames[status] : texts.notDone;
-      return [step.title, task.goal, result, reason, changes.map(changeText).join("; ")];
+      const why = [reason, caveats].flat().join(" ");
+      const changed = changes.map(changeText).join("; ");
+      return [step.title, task.goal, result, why, changed, learner.version];
     }),
   );
-  return csvOf([[...texts.csvColumns, ...texts.csvTaskColumns], ...rows]);
+  return csvOf([[...texts.csvColumns, ...texts.csvTaskColumns, texts.csvFileVersion], ...rows]);
 }
 
 export function predictionsCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {

@@ -11,15 +11,22 @@ import { answerCalled } from "../course/keys.js";
 import { isScored } from "../course/model.js";
 import type { Lesson, LessonTask, Predicted } from "../course/model.js";
 import type { ProgressFile } from "../course/progress-file.js";
-import { scenarioOf } from "../course/proof.js";
+import { scenarioOf, VERSION } from "../course/proof.js";
 import type { Proof } from "../course/proof.js";
 
-export const STATUSES = ["verified", "solution", "failed", "unproven", "waiting"] as const;
+export const STATUSES = [
+  "verified",
+  "earlier",
+  "solution",
+  "failed",
+  "unproven",
+  "waiting",
+] as const;
 export type Status = (typeof STATUSES)[number];
 
 export interface Grade {
   readonly status: Status;
-  /** Why the replay failed. */
+  /** Why the replay failed, or why it passes only by earlier rules. */
   readonly reason?: string;
   /** What the pass of a program does not show. */
   readonly caveats?: readonly string[];
@@ -37,6 +44,8 @@ export interface Learner {
   readonly name: string;
   readonly fileName: string;
   readonly exported: string;
+  /** The version of the file. Each of its proofs has its own. */
+  readonly version: number;
   readonly entries: ReadonlyMap<Task, Entry>;
   /** Their first answer, for each lesson whose prediction they answered. */
   readonly predictions: ReadonlyMap<Lesson, Predicted>;
@@ -62,13 +71,15 @@ export class Gradebook {
 
   /** Adds a learner. The same export, added again, replaces itself. */
   add(fileName: string, file: ProgressFile): void {
-    const { name, exported } = file;
+    const { name, exported, version } = file;
     const { claims, unknown } = claimsIn(file, this.#lessons);
     const entries = new Map<Task, Entry>(
-      claims.map((claim) => [
-        claim.task,
-        { claim, grade: { status: claim.proof ? "waiting" : "unproven" } },
-      ]),
+      claims
+        .filter(isGraded)
+        .map((claim) => [
+          claim.task,
+          { claim, grade: { status: claim.proof ? "waiting" : "unproven" } },
+        ]),
     );
     const predictions = new Map(
       this.#lessons.flatMap((lesson) => {
@@ -81,7 +92,7 @@ export class Gradebook {
     );
     this.learners = [
       ...others,
-      { name, fileName, exported, entries, predictions, unknown },
+      { name, fileName, exported, version, entries, predictions, unknown },
     ].toSorted(
       // The order is the same in every browser and in the command.
       (a, b) => a.name.localeCompare(b.name, "en") || a.fileName.localeCompare(b.fileName, "en"),
@@ -106,29 +117,30 @@ export class Gradebook {
     const proof = entry?.claim.proof;
     if (!entry || !proof) return false;
     const grade = await this.#grade(entry.claim, proof, replay);
-    // A proof does not say which release it is from, unless it answers a question that is still asked.
+    // An earlier proof does not say which task it solves, unless it answers a question that is still asked.
     const isAnswer = entry.claim.task.question?.options.includes(proof.answer ?? "") ?? false;
     const mayBeFormer = grade.reachedUs === undefined || (proof.answer !== undefined && !isAnswer);
-    const former = mayBeFormer ? formerTaskOf(entry.claim) : undefined;
+    const former = proof.version < VERSION && mayBeFormer ? formerTaskOf(entry.claim) : undefined;
     const formerGrade = former && (await this.#grade(former, proof, replay));
-    const isFormer = formerGrade?.reachedUs !== undefined;
-    if (former && isFormer) entry.claim = { ...former, proof };
-    entry.grade = isFormer ? formerGrade : grade;
+    if (former && formerGrade?.reachedUs !== undefined) {
+      entry.claim = { ...former, proof };
+      entry.grade = byEarlierRules(formerGrade, texts.taskWasReplaced(former.task.goal));
+    } else entry.grade = grade;
     return true;
   }
 
   async #grade({ step, task }: CourseTask, proof: Proof, replay: Replay): Promise<Grade> {
-    const scenario = scenarioOf(step.text, proof);
     const answer = {
-      scenario,
+      scenario: scenarioOf(step.text, proof),
       source: exerciseSource(step),
       goals: [task.goal],
-      keepsEarlierCredit: true,
+      maySkipTask: proof.version === 1,
     };
     const key = JSON.stringify(answer);
     const outcome = this.#outcomes.get(key) ?? (await replay(answer));
     this.#outcomes.set(key, outcome);
-    return withQuestion(gradeOf(outcome, proof.usedSolution), task, proof.answer);
+    const grade = withQuestion(gradeOf(outcome, proof.usedSolution), task, proof);
+    return isScored(task) ? grade : byEarlierRules(grade, texts.watchingWasScored);
   }
 
   #firstWaiting(): Entry | undefined {
@@ -140,19 +152,36 @@ export class Gradebook {
 
 function gradeOf(outcome: Outcome, usedSolution: boolean): Grade {
   if ("problem" in outcome) return { status: "failed", reason: outcome.problem };
-  const { assessments, changes, caveats } = outcome;
+  const { assessments, changes, caveats, skipped } = outcome;
   const { reached, objection = "" } = assessments[0] ?? {};
   if (reached === undefined)
     return { status: "failed", reason: objection || texts.goalNotReached, changes };
   const status = usedSolution ? "solution" : "verified";
-  return { status, reachedUs: reached, changes, ...(caveats.length > 0 && { caveats }) };
+  const grade: Grade = {
+    status,
+    reachedUs: reached,
+    changes,
+    ...(caveats.length > 0 && { caveats }),
+  };
+  return skipped === undefined ? grade : byEarlierRules(grade, texts.taskWasNotChecked(skipped));
 }
 
-function withQuestion(grade: Grade, { question }: LessonTask, answer: string | undefined): Grade {
+function withQuestion(grade: Grade, { question }: LessonTask, { version, answer }: Proof): Grade {
   const right = question?.options[question.answer];
-  if (grade.status === "failed" || right === undefined || (answer ?? right) === right) return grade;
+  if (grade.status === "failed" || right === undefined || answer === right) return grade;
+  if (version === 1 && answer === undefined)
+    return byEarlierRules(grade, texts.questionWasNotGraded);
   return { ...grade, status: "failed", reason: texts.answeredWrongly(answer ?? "", right) };
 }
+
+/** Marks a pass that today's rules would not give, so that it never reads "Verified". */
+function byEarlierRules(grade: Grade, reason: string): Grade {
+  if (grade.status === "failed") return grade;
+  return { ...grade, status: grade.status === "solution" ? "solution" : "earlier", reason };
+}
+
+/** Only version 1 gave credit for watching. */
+const isGraded = ({ task, proof }: Claim): boolean => isScored(task) || (proof?.version ?? 1) === 1;
 
 /** The scored tasks, and those for watching that a learner has credit for from an earlier release. */
 export const gradedTasks = ({ entries }: Learner, lessons: readonly Lesson[]): CourseTask[] =>
@@ -165,7 +194,15 @@ export function caveatsOf({ entries }: Learner, lessons: readonly Lesson[]): str
 }
 
 export function tallyOf(learner: Learner, lessons: readonly Lesson[]): Tally {
-  const tally = { verified: 0, solution: 0, failed: 0, unproven: 0, waiting: 0, all: 0 };
+  const tally = {
+    verified: 0,
+    earlier: 0,
+    solution: 0,
+    failed: 0,
+    unproven: 0,
+    waiting: 0,
+    all: 0,
+  };
   for (const { task } of gradedTasks(learner, lessons)) {
     const status = learner.entries.get(task)?.grade.status;
     if (status) tally[status] += 1;

@@ -4,6 +4,7 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import * as texts from "../../texts/pages.js";
 import type { Lesson } from "../course/model.js";
+import { VERSION } from "../course/proof.js";
 import { caveatsOf, STATUSES, tallyOf } from "./gradebook.js";
 import type { Learner, Status, Tally } from "./gradebook.js";
 
@@ -21,6 +22,7 @@ export interface Selection {
 /** Each status has a symbol, so that it does not depend on colour. */
 const SYMBOLS: Record<Status, string> = {
   verified: "✓",
+  earlier: "E",
   solution: "S",
   failed: "✕",
   unproven: "?",
@@ -42,7 +44,8 @@ export function tableTemplate(
     const words = [tallyText(tally), ...(hasCaveats ? [texts.hasCaveats] : [])].join(". ");
     const isSelected = selected?.learner === learner && selected.column === column;
     const others = STATUSES.filter((status) => status !== "verified" && tally[status] > 0);
-    const score = `${tally.verified}/${tally.all}${hasCaveats ? "*" : ""}`;
+    const passed = passedIn(tally);
+    const score = `${passed}/${tally.all}${hasCaveats ? "*" : ""}`;
     // The name has what is shown, for voice control, and the description explains it.
     const shown = [score, ...others.map((status) => `${SYMBOLS[status]} ${tally[status]}`)];
     return html`<td>
@@ -52,9 +55,7 @@ export function tableTemplate(
         aria-current=${isSelected}
         @click=${() => select({ learner, column })}
       >
-        <span class=${tally.verified === tally.all ? "complete" : tally.verified > 0 ? "" : "dim"}
-          >${score}</span
-        >
+        <span class=${passed === tally.all ? "complete" : passed > 0 ? "" : "dim"}>${score}</span>
         ${others.map((status) => statusTemplate(status, tally[status]))}
       </button>
     </td>`;
@@ -74,6 +75,7 @@ export function tableTemplate(
                 <th scope="row">
                   <bdi>${learner.name || learner.fileName}</bdi>
                   ${isAmbiguous(learner, learners) ? html`<bdi class="dim">${learner.fileName}</bdi>` : nothing}
+                  ${learner.version < VERSION ? html`<span class="dim">${texts.fileOfVersion(learner.version)}</span>` : nothing}
                 </th>
                 ${columns.map((column) => cell(learner, column))}
               </tr>`,
@@ -84,9 +86,11 @@ export function tableTemplate(
     <p class="legend dim">
       <span>${texts.tableLegend}</span>
       <span>* ${texts.hasCaveats}</span>
-      ${(["solution", "failed", "unproven"] as const).map((status) => statusTemplate(status, texts.statusNames[status]))}
+      ${(["earlier", "solution", "failed", "unproven"] as const).map((status) => statusTemplate(status, texts.statusNames[status]))}
     </p>`;
 }
+
+const passedIn = ({ verified, earlier }: Tally): number => verified + earlier;
 
 const isAmbiguous = (learner: Learner, all: readonly Learner[]): boolean =>
   all.some((other) => other !== learner && other.name === learner.name);
@@ -94,5 +98,5 @@ const isAmbiguous = (learner: Learner, all: readonly Learner[]): boolean =>
 function tallyText(tally: Tally): string {
   const others = STATUSES.filter((status) => status !== "verified" && tally[status] > 0);
   const counts = others.map((status) => `${texts.statusNames[status]}: ${tally[status]}`);
-  return [texts.verifiedOf(tally.verified, tally.all), ...counts].join(". ");
+  return [texts.passedOf(passedIn(tally), tally.all), ...counts].join(". ");
 }

@@ -44,6 +44,4 @@ export const cannotReplay = "The simulator could not be loaded, so the replay ha
 export const replayAgain = "Try again";
 export const failsWithSeed = (seed: string, reason: string) =>
   `Seed ${seed} does not pass: ${reason}`;
-export const passesEarlierRules = (why: string) =>
-  `This passes only by the rules of an earlier release, which did not check that the task was done: ${why.replace(/\.$/, "")}.`;
 export const passesEverySeed = "The program passes with every seed.";

@@ -26,17 +26,28 @@ export const wholeCourse = "Whole course";
 export const wholeChapter = "Whole chapter";
 export const wholeAssignment = "Whole assignment";
 export const learnerColumn = "Learner";
-export const tableLegend = "A cell counts verified tasks. Choose one for details.";
-export const verifiedOf = (verified: number, all: number) => `${verified} of ${all} verified`;
+export const tableLegend =
+  "A cell counts passed tasks, including those marked E. Choose one for details.";
+export const passedOf = (passed: number, all: number) => `${passed} of ${all} passed`;
+export const fileOfVersion = (version: number) => `File of version ${version}`;
 export const cellLabel = (learner: string, column: string, result: string) =>
   `${learner}, ${column}: ${result}`;
 export const statusNames = {
   verified: "Verified",
+  earlier: "Passed by earlier rules",
   solution: "Ran the solution",
   failed: "Failed on replay",
   unproven: "Claimed without proof",
   waiting: "Waiting for its replay",
 };
+
+export const taskWasNotChecked = (why: string) =>
+  `An earlier release did not check that the task was done: ${why.replace(/\.$/, "")}.`;
+export const questionWasNotGraded =
+  "The proof has no answer to the task's question, which an earlier release did not grade.";
+export const watchingWasScored = "The task only takes watching, which an earlier release scored.";
+export const taskWasReplaced = (goal: string) =>
+  `The proof is for the task that an earlier release had here: “${goal}”`;
 
 export const exportedAt = (time: string) => `· exported ${time}`;
 export const removeLearner = "Remove from the table";
@@ -52,6 +63,7 @@ export const csvByTask = "CSV by task";
 export const csvColumns = ["Learner", "File", "Chapter", "Lesson"];
 export const csvTasks = "Tasks";
 export const csvCaveats = "Caveats";
+export const csvFileVersion = "File version";
 export const hasCaveats = "Has caveats";
 export const csvTaskColumns = ["Step", "Task", "Result", "Reason", "Changes"];
 export const removedLine = (line: string) => `removed: ${line}`;
