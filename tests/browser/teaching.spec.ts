@@ -331,7 +331,7 @@ test("an assignment is a link, the table scores it, and the command writes the s
   const all = (await downloaded(page, "CSV by task")).buffer.toString();
   expect(all.match(/,"Verified",/g)).toHaveLength(32);
   expect(all.match(/,"Passed by earlier rules",/g)).toHaveLength(12);
-  await expect(page.getByRole("rowheader", { name: /File of version 1/ })).toHaveCount(1);
+  await expect(page.getByRole("rowheader", { name: /Version 1 file/ })).toHaveCount(1);
   await expect(page.getByRole("button", { name: /Whole course: 44\/\d+, E 12$/ })).toBeVisible();
 
   // A folder for each learner, with whatever else they hand in.

@@ -66,7 +66,7 @@ function evidenceTemplate({ claim, grade }: Entry): TemplateResult | typeof noth
     digest: "",
     origin: { step: stepName(lesson, step) },
   }).then((fragment) => html`<a href="#${fragment}" target="_blank">${texts.openTheRun}</a>`);
-  return html`${grade.reason ? html`<p class=${grade.status === "failed" ? "problem" : ""}>${grade.reason}</p>` : nothing}
+  return html`${grade.reason ? html`<p class=${grade.status === "failed" ? "problem" : "dim"}>${grade.reason}</p>` : nothing}
     ${grade.caveats?.map((caveat) => html`<p>${caveat}</p>`)}
     ${grade.changes ? changesTemplate(grade.changes) : nothing}
     ${

@@ -29,7 +29,7 @@ export const learnerColumn = "Learner";
 export const tableLegend =
   "A cell counts passed tasks, including those marked E. Choose one for details.";
 export const passedOf = (passed: number, all: number) => `${passed} of ${all} passed`;
-export const fileOfVersion = (version: number) => `File of version ${version}`;
+export const fileOfVersion = (version: number) => `Version ${version} file`;
 export const cellLabel = (learner: string, column: string, result: string) =>
   `${learner}, ${column}: ${result}`;
 export const statusNames = {
