@@ -89,8 +89,20 @@ test("Compare judges a line that fails late, and names those that it leaves out"
   const dialog = page.getByRole("dialog", { name: "Compare" });
   const verdicts = dialog.getByRole("row", { name: /^Checks/ }).getByRole("cell");
   await expect(verdicts).toHaveText([/1 violated/, /1 violated/]);
-  await dialog.getByText("Lines of the scenario that are not judged").click();
+  await dialog.getByText("Lines of the scenario that are not played or judged").click();
   await expect(dialog.getByText("“expect leader”")).toBeVisible();
+});
+
+test("a protocol that cannot play one of the faults does not pass", async ({ page }) => {
+  const text =
+    "protocol raft\nclient c1 every 200ms put x\nset pre-vote on\nat 500ms cut n2->n1 stored\nend 1s\n# compare: multipaxos\n";
+  await openPage(page);
+  await player(page).evaluate((element: Player, own) => void (element.scenario = own), text);
+  await chooseFromMore(page, "Compare");
+  const dialog = page.getByRole("dialog", { name: "Compare" });
+  const verdicts = dialog.getByRole("row", { name: /^Checks/ }).getByRole("cell");
+  await expect(verdicts).toHaveText([/hold|pass/, "unknown"]);
+  await expect(dialog).toContainText("cannot play “at 500ms cut n2->n1 stored”.");
 });
 
 test("Compare starts with the protocols that the scenario names @long", async ({ page }) => {

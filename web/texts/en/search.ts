@@ -21,6 +21,8 @@ export const workerCount = (workers: number) =>
 export const seedsHold = (seeds: number) => `${counted(seeds, "seed", "seeds")}, 0 violations`;
 export const seedsHoldAtRate = (seeds: number, rate: number) =>
   `${counted(seeds, "seed", "seeds")}, 0 violations, ${amount(rate)}/s`;
+export const searchIsUnknown = (seeds: number) =>
+  `The result is unknown after ${counted(seeds, "seed", "seeds")}.`;
 export const seedsWithoutAVerdict = (seeds: number) =>
   `${counted(seeds, "seed", "seeds")} reached a limit or left a check undecided, so a violation may have been missed.`;
 export const notJudgedWithAnySeed = (names: readonly string[]) =>

@@ -27,6 +27,7 @@ import { overallReadings } from "../../session/measurements.js";
 import { isBroken, isTest, summaryOf } from "../../session/check-status.js";
 import { withBugToggled } from "./bugs.js";
 import { comparable, featuredFirst, featuredIn } from "./comparable.js";
+import { linesLeftOut } from "./left-out.js";
 import { partitionTable } from "./partition-table.js";
 import type { Partitioned } from "./partition-table.js";
 import { bytesText, countText, millisecondsText } from "../../../shared/quantities.js";
@@ -54,6 +55,8 @@ const SLICE_MS = 30;
 interface Column extends Partitioned {
   /** The scenario rewritten for this protocol; undefined for the run's own protocol. */
   readonly switched: Switched | undefined;
+  /** Without these lines the run is an easier one, so it cannot pass. */
+  readonly leftOut: readonly string[];
   readonly counts: Counts;
   readonly measured: Measurements | undefined;
   readonly checks: readonly CheckView[];
@@ -165,6 +168,7 @@ export class Protocols {
       this.#columns.push({
         title,
         switched,
+        leftOut: switched ? linesLeftOut(switched) : [],
         counts: engine.counts(),
         measured: engine.measurements(false),
         checks: engine.checks(),
@@ -192,7 +196,13 @@ export class Protocols {
   }
 
   #skippedTemplate(): TemplateResult | typeof nothing {
-    const clauses = new Set(this.#columns.flatMap(({ claims }) => claims.skipped));
+    const clauses = new Set(
+      this.#columns.flatMap(({ title, leftOut, claims }) =>
+        leftOut.length > 0
+          ? [texts.linesNotPlayed(title, leftOut), ...claims.skipped]
+          : claims.skipped,
+      ),
+    );
     if (clauses.size === 0) return nothing;
     return html`<details class="dim">
       <summary>${texts.whatIsNotCompared}</summary>
@@ -329,12 +339,12 @@ function perAnswer(count: number, { answered }: Counts): string {
   return answered === 0 ? "–" : (count / answered).toFixed(1);
 }
 
-function verdict({ checks, claims }: Column): string {
+function verdict({ checks, claims, leftOut }: Column): string {
   // A violation that the scenario expects is still one that the protocols differ in.
   const own = checks.filter((check) => !isTest(check));
   const violated = own.filter(isBroken).length + claims.violated_lines.length;
   if (violated > 0) return texts.violatedCross(violated);
-  if (claims.conclusion !== "holds") return texts.isUnknown;
+  if (claims.conclusion !== "holds" || leftOut.length > 0) return texts.isUnknown;
   const { text } = summaryOf(own);
   return text === texts.allHold ? texts.allHoldTick : text;
 }

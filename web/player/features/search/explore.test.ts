@@ -1,6 +1,9 @@
 import { expect, test, vi } from "vitest";
-import type { Answer, Request } from "./explore-job.js";
+import type { Answer } from "./explore-job.js";
 import type { ExplorationDeps } from "./explore.js";
+
+/** What the worker answers, in order. After these it stays silent. */
+const answers = vi.hoisted((): Answer[] => []);
 
 vi.mock("../../../engine/engine.js", () => ({ Refused: class extends Error {} }));
 vi.mock("../../../engine/builds.js", () => ({ withEnd: (text: string) => text }));
@@ -9,13 +12,11 @@ vi.mock("./worker-pool.js", () => ({
     Promise.resolve([
       {
         sliceMs: 100,
-        // Seed 3 violates a check, and shrinking never finishes.
-        ask: ({ kind }: Request): Promise<Answer> =>
-          kind === "search"
-            ? Promise.resolve({ seed: 3 })
-            : kind === "begin"
-              ? Promise.resolve({ check: "One leader per term" })
-              : new Promise(() => undefined),
+        ask: () =>
+          new Promise<Answer>((resolve) => {
+            const next = answers.shift();
+            if (next) resolve(next);
+          }),
         dismiss: () => undefined,
       },
     ]),
@@ -31,7 +32,8 @@ function parts(template: unknown): unknown[] {
   return parts(template.values);
 }
 
-test("stopping the search while it shrinks a scenario still reports the violation", async () => {
+/** Presses the button that starts a search. */
+function startSearch() {
   const deps: ExplorationDeps = Object.create({
     run: { session: { text: "protocol raft\n", lengthToAnswer: () => 0 } },
     shell: { requestUpdate: () => undefined },
@@ -40,8 +42,33 @@ test("stopping the search while it shrinks a scenario still reports the violatio
   const shown = () => parts(exploration.template());
   const search = shown().findLast((part) => typeof part === "function");
   if (typeof search === "function") Reflect.apply(search, null, []);
+  return { exploration, shown };
+}
+
+test("stopping the search while it shrinks a scenario still reports the violation", async () => {
+  // Shrinking never finishes.
+  answers.push({ seed: 3 }, { check: "One leader per term" });
+  const { exploration, shown } = startSearch();
   await vi.waitFor(() => expect(shown()).toContain("Seed 3 violates “One leader per term”."));
   exploration.stop();
   expect(shown()).not.toContainEqual(expect.stringContaining("0 violations"));
   expect(shown()).toContain("Seed 3 violates “One leader per term”.");
+});
+
+test.each([
+  [{ unknownSeeds: 1 }, /^The result is unknown after 1 seed/],
+  [{ notJudged: ["never n1 state leader"], skipsLines: true }, /^The result is unknown/],
+  [{ notJudged: ["Reads are linearizable", "Crash the leader."] }, /^1 seed, 0 violations/],
+])("a search that leaves %j open has the result %s", async (open, result) => {
+  answers.push({ open: { notJudged: [], skipsLines: false, unknownSeeds: 0, ...open } });
+  const { exploration, shown } = startSearch();
+  await vi.waitFor(() => expect(shown()[0]).toMatch(result));
+  exploration.stop();
+  expect(shown()[0]).toMatch(result);
+});
+
+test("a search that is stopped before its first seed has an unknown result", () => {
+  const { exploration, shown } = startSearch();
+  exploration.stop();
+  expect(shown()[0]).toBe("The result is unknown after 0 seeds.");
 });

@@ -20,7 +20,7 @@ import type { Toast } from "../../controls/toast.js";
 import type { Edits } from "../../controls/edits.js";
 import type { Playback } from "../../controls/playback.js";
 import type { Shell } from "../../session/shell.js";
-import { hasLine } from "../../../shared/scenario-line.js";
+import { hasLine, keywordIn } from "../../../shared/scenario-line.js";
 
 export interface ExplorationDeps {
   readonly shell: Shell;
@@ -35,6 +35,11 @@ export interface ExplorationDeps {
 const FIRST_SHRINKS = 8;
 
 type Stage = "ready" | "starting" | "searching" | "shrinking" | "done" | "stopped" | "broken";
+
+type Open = NonNullable<Answer["open"]>;
+
+/** Whether a claim is a line that the user wrote, and not a check of the protocol or a goal. */
+const isLine = (claim: string): boolean => ["expect", "always", "never"].includes(keywordIn(claim));
 
 /** Without a bug the search will probably never end, which the user should know. */
 function noBugTemplate(run: CurrentRun): TemplateResult | typeof nothing {
@@ -55,7 +60,7 @@ export class Exploration {
   #next = 1;
   #tried = 0;
   /** What each worker's seeds have left open. */
-  readonly #open = new Map<Searcher, NonNullable<Answer["open"]>>();
+  readonly #open = new Map<Searcher, Open>();
   #begunMs = 0;
   #seed = 0;
   #check = "";
@@ -198,7 +203,8 @@ export class Exploration {
     // The search may have been stopped after it found a seed, but before shrinking gave a result.
     const found = this.#finder !== undefined;
     const held = rate > 0 ? texts.seedsHoldAtRate(this.#tried, rate) : texts.seedsHold(this.#tried);
-    return html`<p class="lead" role="status">${found ? this.#foundText() : held}</p>
+    const result = this.#isUnknown ? texts.searchIsUnknown(this.#tried) : held;
+    return html`<p class="lead" role="status">${found ? this.#foundText() : result}</p>
       ${
         stopped
           ? found
@@ -220,14 +226,27 @@ export class Exploration {
       </div>`;
   }
 
-  /** Says what the seeds so far have not judged. One worker that judges a claim is enough. */
-  #openTemplate(): TemplateResult {
+  /** What the seeds so far have left open. One worker that judges a claim is enough. */
+  get #gaps(): Open {
     const all = [...this.#open.values()];
-    const names = all[0]?.notJudged.filter((it) => all.every((own) => own.notJudged.includes(it)));
-    const why = all[0]?.skipsLines ? texts.searchSkipsLines : "";
-    const unknown = all.reduce((sum, { unknownSeeds }) => sum + unknownSeeds, 0);
-    return html`${unknown > 0 ? html`<p>${texts.seedsWithoutAVerdict(unknown)}</p>` : nothing}
-    ${names?.length ? html`<p class="dim">${texts.notJudgedWithAnySeed(names)} ${why}</p>` : nothing}`;
+    const { notJudged = [], skipsLines = false } = all[0] ?? {};
+    return {
+      notJudged: notJudged.filter((it) => all.every((own) => own.notJudged.includes(it))),
+      skipsLines,
+      unknownSeeds: all.reduce((sum, { unknownSeeds }) => sum + unknownSeeds, 0),
+    };
+  }
+
+  get #isUnknown(): boolean {
+    const { notJudged, unknownSeeds } = this.#gaps;
+    return unknownSeeds > 0 || notJudged.some(isLine) || (this.#isStopped() && this.#tried === 0);
+  }
+
+  #openTemplate(): TemplateResult {
+    const { notJudged, skipsLines, unknownSeeds } = this.#gaps;
+    const why = skipsLines ? texts.searchSkipsLines : "";
+    return html`${unknownSeeds > 0 ? html`<p>${texts.seedsWithoutAVerdict(unknownSeeds)}</p>` : nothing}
+    ${notJudged.length > 0 ? html`<p class="dim">${texts.notJudgedWithAnySeed(notJudged)} ${why}</p>` : nothing}`;
   }
 
   #poolText(): string {
