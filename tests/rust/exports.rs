@@ -126,8 +126,12 @@ fn a_jepsen_history_includes_faults() {
 fn is_statement(line: &str, names: &[String]) -> bool {
     let is_name = |name: &str| names.iter().any(|known| known == name);
     let label_is_plain = |label: &str| {
-        let entities = label.matches("#35;").count();
+        let is_code = |(code, _): (&str, &str)| code.parse::<u32>().is_ok();
+        let entities =
+            label.split('#').skip(1).filter(|it| it.split_once(';').is_some_and(is_code));
+        let entities = entities.count();
         !label.is_empty()
+            && !label.contains(['<', '>'])
             && label.matches('#').count() == entities
             && label.matches(';').count() == entities
     };

@@ -132,10 +132,41 @@ fn epoch_suffix(declaration: &Declaration, number: u32) -> String {
     }
 }
 
-/// Replaces the characters that end a Mermaid statement or begin an entity.
+/// Writes as entity codes whatever Mermaid would not show as it is.
 fn escape(text: &str) -> String {
-    text.replace('#', "#35;")
-        .replace(';', ",")
-        .replace("#35,", "#35;")
-        .replace(char::is_control, " ")
+    let mut out = String::new();
+    for (at, letter) in text.char_indices() {
+        let (before, after) = (&text[..at], &text[at + letter.len_utf8()..]);
+        let is_syntax = match letter {
+            // Statements, entities, tags and formulas. The last two stand for entities inside Mermaid.
+            ';' | '#' | '&' | '<' | '>' | '"' | '`' | '$' | '\u{fb02}' | '¶' => true,
+            // Comments and directives.
+            '%' => before.ends_with('%'),
+            // The prefixes `wrap:` and `nowrap:`, and what looks like a style, such as `fill:#35;`.
+            ':' => before.ends_with("wrap") || !after.starts_with(' '),
+            _ => letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}'),
+        };
+        match is_syntax {
+            true => out += &format!("#{};", u32::from(letter)),
+            false => out.push(letter),
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_label_stays_text() {
+        for (text, escaped) in [
+            ("n1: loss 10%", "n1: loss 10%"),
+            ("a;b #59;", "a#59;b #35;59#59;"),
+            ("<br>&lt", "#60;br#62;#38;lt"),
+            ("\"a\"\nend", "#34;a#34;#10;end"),
+            ("%%{init}%% $$x$$", "%#37;{init}%#37; #36;#36;x#36;#36;"),
+            ("nowrap: style a:;", "nowrap#58; style a#58;#59;"),
+        ] {
+            assert_eq!(super::escape(text), escaped);
+        }
+    }
 }
