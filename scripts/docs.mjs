@@ -20,6 +20,7 @@ const CRATES = Object.fromEntries(
 
 /** A page for each protocol, from what it declares. */
 function protocols() {
+  rmSync("docs/protocols", { recursive: true, force: true });
   const command = "run --quiet --bin happens-before -- reference --pages docs/protocols";
   run("cargo", command.split(" "));
 }

@@ -231,7 +231,11 @@ fn the_src_file_of_a_tag_is_played_with_its_seed_attribute() {
         ("src=r.hb", HOLDS, "2 of 2"),
         ("src=r.hb seed=1", VIOLATED, "never shown"),
         ("src=r.hb at=soon", UNREADABLE, "at takes a time"),
-        ("src=elsewhere.hb", HOLDS, "a.md:3: this tag is not played"),
+        ("src='./%72.hb?v=2'", HOLDS, "2 of 2"),
+        ("src=/r.hb", HOLDS, "2 of 2"),
+        ("src=../r.hb", HOLDS, "2 of 2"),
+        ("src=elsewhere.hb", UNREADABLE, "a.md:3: no file was found for this tag's src"),
+        ("src=/elsewhere.hb", UNREADABLE, "a.md:3: no file was found for this tag's src"),
     ] {
         let place = folder("named", &[("r.hb", text), ("a.md", &tag(attributes))]);
         let said = call(&["test", &place.display().to_string()], "");
@@ -268,7 +272,8 @@ fn the_reference_describes_a_protocol_or_the_language() {
     assert_eq!(call(&["reference", "--update", &place], "").code, HOLDS);
     assert_eq!(call(&["reference", "--update", &place, "--check"], "").code, HOLDS);
 
-    let pages = folder("pages", &[]);
+    let temporary = tempfile::tempdir().expect("a folder");
+    let pages = temporary.path().join("pages");
     assert_eq!(call(&["reference", "--pages", &pages.display().to_string()], "").code, HOLDS);
     let index = std::fs::read_to_string(pages.join("index.md")).expect("the list");
     assert!(index.contains("[Raft](./raft.md)") && pages.join("raft.md").is_file());

@@ -165,7 +165,8 @@ fn includes_are_followed() {
         ("{{#include ../parts.hb:z}}", UNREADABLE, "no part “z”"),
         ("{{#include missing.hb}}", UNREADABLE, "a.md:2: cannot include missing.hb"),
         ("{{#include a.md}}", UNREADABLE, "include itself"),
-        ("--8<-- \"missing.hb\"", UNREADABLE, "a.md:2: this scenario is not played"),
+        ("--8<-- \"missing.hb\"", UNREADABLE, "a.md:2: cannot include missing.hb"),
+        ("{% include 'a.hb' %}", UNREADABLE, "a.md:2: only the site's template engine"),
     ] {
         let page = fenced(line);
         let files = [("whole.hb", whole), ("parts.hb", parts), ("docs/a.md", &page)];
@@ -242,14 +243,6 @@ fn a_flag_that_cannot_apply_gets_a_warning_and_changes_nothing() {
         &[("a.hb", GOOD), ("bad.hb", "protocol raft\nend 1s\nnever leader\n")],
     );
     for (line, ignored, code) in [
-        ("run @a.hb --json", "--stamps lamport", HOLDS),
-        ("render @a.hb", "--since 1s", HOLDS),
-        ("render @a.hb --view spacetime --at 1s", "--since 1500ms", HOLDS),
-        ("render @a.hb --view spacetime", "--since 9s", HOLDS),
-        ("render @a.hb --view spacetime", "--narrow", HOLDS),
-        ("render @a.hb --view spacetime", "--size 800x400", HOLDS),
-        ("render @a.hb --size 800x400", "--narrow", HOLDS),
-        ("render @a.hb --view words", "--theme dark", HOLDS),
         ("sweep --seeds 0..1 --print", "--json", HOLDS),
         ("sweep --seeds 0..1 --print", "--first", HOLDS),
         ("sweep --seeds 0..1 --print", "--threads 2", HOLDS),
@@ -263,7 +256,6 @@ fn a_flag_that_cannot_apply_gets_a_warning_and_changes_nothing() {
         ("explore @a.hb --seeds 0..1", "--json", HOLDS),
         ("explore @a.hb --seeds 0..1", "--crashes 0", HOLDS),
         ("explore @bad.hb --seeds 0..1", "--json", VIOLATED),
-        ("reference raft", "--check", HOLDS),
     ] {
         let said = call_in(&place, &format!("{line} {ignored}"));
         let flag = ignored.split(' ').next().expect("a flag");
@@ -274,8 +266,6 @@ fn a_flag_that_cannot_apply_gets_a_warning_and_changes_nothing() {
         assert_eq!((said.code, said.out), (code, call_in(&place, line).out), "{line} {ignored}");
     }
     for (line, code, warning) in [
-        ("render @a.hb --at 9s", HOLDS, "its end is drawn instead"),
-        ("sweep @a.hb --seeds 0..1 --threads 0", HOLDS, "--threads 0 is treated as 1"),
         ("sweep @a.hb --seeds 0..1 --shard 2/2", HOLDS, "gets none of the seeds"),
         ("sweep @bad.hb --seeds 0..1 --no-shrink --any-rules", VIOLATED, "--any-rules is ignored"),
     ] {
@@ -289,8 +279,8 @@ fn a_flag_that_cannot_apply_gets_a_warning_and_changes_nothing() {
 fn a_flag_that_would_destroy_a_file_or_cannot_be_honoured_is_an_error() {
     let place = folder("flags", &[("a.hb", GOOD)]);
     for (line, flag) in [
-        ("run @a.hb --trace @a.hb", "--trace"),
-        ("render @a.hb -o @a.hb", "--output"),
+        ("run @a.hb --trace @a.hb", "is an input"),
+        ("render @a.hb -o @a.hb", "is an input"),
         ("sweep --seeds 0..1 --resume @a.hb", "not a sweep's resume file"),
         ("explore @a.hb --seeds 0..1 --crashes 1", "bounds"),
         ("compare @a.hb --seeds 0..18446744073709551615", "seeds"),

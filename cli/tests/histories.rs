@@ -150,7 +150,7 @@ fn causal_names_the_file_and_line_that_it_does_not_recognise() {
 }
 
 #[test]
-fn a_flag_that_cannot_apply_gets_a_warning() {
+fn a_flag_that_cannot_apply_is_refused() {
     let history = |function: &str, value: &str, read: &str| {
         format!(
             "[0 :invoke :{function} {value}]\n[0 :ok :{function} {value}]\n\
@@ -170,29 +170,20 @@ fn a_flag_that_cannot_apply_gets_a_warning() {
     let here = folder("flags", &files);
     for unsearched in ["set", "echo", "set --model set-full --consistency linearizable"] {
         expect(&here, &format!("check {unsearched}"), 0, "");
-        expect(
-            &here,
-            &format!("check {unsearched} --budget 99"),
-            0,
-            "warning: --budget is ignored",
-        );
-        expect(
-            &here,
-            &format!("check {unsearched} --every-key"),
-            0,
-            "warning: --every-key is ignored",
-        );
-        expect(&here, &format!("check {unsearched} --init 1"), 0, "warning: --init is ignored");
+        for flag in ["--budget=99", "--every-key", "--init=1"] {
+            let complaint = format!("{} cannot be used here", flag.split('=').next().unwrap());
+            expect(&here, &format!("check {unsearched} {flag}"), 3, &complaint);
+        }
     }
     for searched in ["register", "counter", "set --model set --consistency linearizable"] {
         expect(&here, &format!("check {searched} --budget 99"), 0, "");
     }
     expect(&here, "check txn --budget 9999", 1, "impossible");
-    expect(&here, "causal log --delimiter ^---$", 0, "warning: --delimiter is ignored");
+    expect(&here, "causal log --delimiter ^---$", 3, "--delimiter cannot be used");
     expect(&here, "causal log log --delimiter ^---$", 3, "the delimiter matches nothing");
-    expect(&here, "causal log --trace log", 3, "--trace needs a file");
-    expect(&here, "causal log --trace -", 0, "writes a file named -");
-    expect(&here, "causal log --relation a#1 a#1 --relation a#1 a#1", 0, "--relation is ignored");
+    expect(&here, "causal log --trace log", 3, "it is an input");
+    expect(&here, "causal log --trace -", 3, "cannot use standard output");
+    expect(&here, "causal log --relation a#1 a#1 --relation a#1 a#1", 3, "more than once");
 }
 
 #[test]
@@ -212,12 +203,7 @@ fn a_bank_may_allow_overdrafts() {
     let here = folder("bank", &[("bank", history), ("txn", STALE.as_bytes())]);
     expect(&here, "check bank", 1, "use --allow-negative-balances");
     expect(&here, "check bank --allow-negative-balances", 0, "every read finds the same total");
-    expect(
-        &here,
-        "check txn --allow-negative-balances",
-        1,
-        "warning: --allow-negative-balances is",
-    );
+    expect(&here, "check txn --allow-negative-balances", 3, "has no balances");
 }
 
 #[test]

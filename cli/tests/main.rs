@@ -11,6 +11,7 @@ mod language;
 mod layers;
 mod maelstrom;
 mod open;
+mod output;
 mod protocol_names;
 mod stored;
 mod stored_names;

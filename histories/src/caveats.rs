@@ -35,9 +35,11 @@ pub fn apply(judgement: &mut Judgement, calls: &[Call], has_faults: bool, asked:
         Verdict::Holds(_) | Verdict::NothingToCheck => {
             if let Some(reason) = why_inconclusive(judgement, calls, has_faults, asked) {
                 judgement.verdict = Verdict::Inconclusive(reason);
-            }
-            if !missing.is_empty() {
-                judgement.explanation.push(format!("the clients of {missing} were not checked"));
+            } else if !missing.is_empty() {
+                judgement.verdict = Verdict::Inconclusive(format!(
+                    "no violation was found, but the logs of {missing} are missing, so their \
+                     clients were not checked. Give all node logs, or check the run's history.edn"
+                ));
             }
         }
         _ => {}
@@ -70,6 +72,13 @@ fn why_inconclusive(
         let failed = calls.iter().filter(|call| call.ending() == Ending::Fail).count();
         let open = calls.len() - failed;
         return Some(format!("no operation succeeded ({failed} failed, {open} indeterminate)"));
+    }
+    if asked.lacks_invocations && asked.consistency.orders_by_real_time() {
+        return Some(format!(
+            "no violation was found, but {} depends on real time, and a history without \
+             invocations does not say which transactions overlapped",
+            asked.consistency.words()
+        ));
     }
     // Counting checkers learn everything from reads, so Jepsen reports a run without one as
     // unknown.

@@ -41,6 +41,8 @@ pub struct Inquiry {
     /// The input of a non-incremental check that ended as unknown. Such a check cannot resume, so
     /// it restarts from the input when the budget is raised.
     source: Option<(String, Options)>,
+    /// Whether time runs backwards, and the first budget did not suffice to compare both orders.
+    is_order_in_doubt: bool,
     done: bool,
 }
 
@@ -54,7 +56,8 @@ impl Inquiry {
         let mut inquiry = Inquiry::of(&source, options)?;
         if inquiry.asked.origin.inversion.is_some() {
             // Such a history is rejected if file order and timestamp order give different verdicts.
-            judge(&source, &Options { explanation_steps: 0, ..options.clone() })?;
+            let report = judge(&source, &Options { explanation_steps: 0, ..options.clone() })?;
+            inquiry.is_order_in_doubt = report.verdict == "unknown";
         }
         let case = &inquiry.opened.case;
         if case.parts() == 0 && matches!(case.judgement().verdict, Verdict::Unknown(_)) {
@@ -67,13 +70,29 @@ impl Inquiry {
         let (mut asked, Reading { events, faults, .. }) = Asked::of(source, options)?;
         let opened = open(events, &mut asked, source.order)?;
         let keys = keys(&opened);
-        Ok(Inquiry { asked, opened, faults, keys, explanation: None, source: None, done: false })
+        Ok(Inquiry {
+            asked,
+            opened,
+            faults,
+            keys,
+            explanation: None,
+            source: None,
+            is_order_in_doubt: false,
+            done: false,
+        })
     }
 
     /// The judgement so far, with caveats applied.
     pub(crate) fn judgement(&self) -> Judgement {
         let mut judgement = self.opened.case.judgement();
         caveats::apply(&mut judgement, &self.opened.calls, !self.faults.is_empty(), &self.asked);
+        if self.is_order_in_doubt
+            && matches!(judgement.verdict, Verdict::Holds(_) | Verdict::Violated(_))
+        {
+            let reason = "time runs backwards, and only the order of the file has been checked. \
+                          To check both orders, run `happens-before check` with a higher --budget";
+            judgement.verdict = Verdict::Inconclusive(reason.to_string());
+        }
         judgement
     }
 

@@ -2,7 +2,9 @@
 
 use crate::files::Part;
 use crate::formats::{self, Event, Format, Order, Origin, Reading, Unit, Unreadable};
-use crate::models::{Consistency, Model, Question, Subject, Workload, keyed_steps};
+use crate::models::{
+    Consistency, Model, Question, Subject, Workload, keyed_steps, lacks_invocations,
+};
 use crate::report::{Options, Rules};
 use crate::value::Value;
 use happens_before_consistency::linear::Budget;
@@ -26,6 +28,8 @@ pub struct Asked {
     pub consistency: Consistency,
     pub init: Value,
     pub is_init_given: bool,
+    /// Whether the history has only completions, and so says nothing about real time.
+    pub lacks_invocations: bool,
     pub budget: Budget,
     pub rules: Rules,
     /// Whether events are identified by line number or by record index.
@@ -72,7 +76,10 @@ impl Asked {
         }
         assumed.extend(ignored);
         if rules.allow_negative_balances && subject != Subject::Model(Model::Bank) {
-            assumed.push(format!("{BALANCES_IGNORED}, because {} has no balances", subject.name()));
+            assumed.push(format!(
+                "--allow-negative-balances{IS_IGNORED}{} has no balances",
+                subject.name()
+            ));
         }
         assumed.extend(origin.inversion.map(|it| it.assumed()));
         assumed.append(&mut reading.assumed);
@@ -84,6 +91,7 @@ impl Asked {
             consistency,
             init,
             is_init_given,
+            lacks_invocations: lacks_invocations(&reading.events),
             budget,
             rules,
             unit,
@@ -136,12 +144,8 @@ fn check_options(subject: Subject, consistency: Consistency, init: &Value) -> Re
     Ok(())
 }
 
-/// The start of the note that says `--init` has no effect.
-pub const INIT_IGNORED: &str = "--init is ignored";
-/// The start of the note that says `--every-key` has no effect.
-pub const EVERY_KEY_IGNORED: &str = "--every-key is ignored";
-/// The start of the note that says `--allow-negative-balances` has no effect.
-pub const BALANCES_IGNORED: &str = "--allow-negative-balances is ignored";
+/// What stands between a flag and the reason in the note that it has no effect.
+pub const IS_IGNORED: &str = " is ignored, because ";
 
 /// A phrase for each option that cannot affect the verdict on this history.
 fn ignored_options(
@@ -154,7 +158,7 @@ fn ignored_options(
     let (name, asked) = (subject.name(), consistency.name());
     let mut ignored = Vec::new();
     if *init != Value::Nil && !subject.has_start() {
-        ignored.push(format!("{INIT_IGNORED}, because {name} has no initial value to set"));
+        ignored.push(format!("--init{IS_IGNORED}{name} has no initial value to set"));
     }
     let has_key = |it: &Event| it.key.is_some() || keyed_steps(&it.value).is_some();
     let is_whole = matches!(consistency, Consistency::Isolation(_) | Consistency::Views(_))
@@ -162,10 +166,9 @@ fn ignored_options(
         || subject == Subject::Model(Model::MultiRegister) && !events.iter().any(has_key);
     let is_counted = consistency == Consistency::Tally || subject == Subject::Model(Model::SetFull);
     if options.every_key && is_whole {
-        ignored
-            .push(format!("{EVERY_KEY_IGNORED}, because {name} is checked for {asked} as a whole"));
+        ignored.push(format!("--every-key{IS_IGNORED}{name} is checked for {asked} as a whole"));
     } else if options.every_key && is_counted {
-        ignored.push(format!("{EVERY_KEY_IGNORED}, because the check of {name} never stops early"));
+        ignored.push(format!("--every-key{IS_IGNORED}the check of {name} never stops early"));
     }
     ignored
 }

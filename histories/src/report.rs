@@ -4,7 +4,7 @@ use crate::files::{Files, Part};
 use crate::formats::{Format, Order, Unreadable};
 use crate::inquiry::Inquiry;
 use crate::models::{Consistency, Cycle, Example, Found, Judgement, Model, Verdict, Workload};
-use crate::question::{Asked, BALANCES_IGNORED, EVERY_KEY_IGNORED, INIT_IGNORED, Source};
+use crate::question::{Asked, IS_IGNORED, Source};
 use crate::text::one_line;
 use happens_before_consistency::linear::Budget;
 use serde::Serialize;
@@ -120,11 +120,10 @@ impl Report {
         !is_counted || self.model == Model::Counter.name()
     }
 
-    /// The phrases in `assumed` that say which options had no effect, and why.
-    pub fn ignored_options(&self) -> impl Iterator<Item = &str> {
-        let phrases = self.assumed.iter().map(String::as_str);
-        let starts = [INIT_IGNORED, EVERY_KEY_IGNORED, BALANCES_IGNORED];
-        phrases.filter(move |it| starts.iter().any(|start| it.starts_with(start)))
+    /// The options that had no effect, each as its flag and the reason.
+    pub fn ignored_options(&self) -> impl Iterator<Item = (&str, &str)> {
+        let of_flags = self.assumed.iter().filter(|it| it.starts_with("--"));
+        of_flags.filter_map(|it| it.split_once(IS_IGNORED))
     }
 
     /// The verdict as a heading, such as "not linearizable" or "possible under snapshot isolation".
@@ -187,8 +186,8 @@ pub fn check_files_with(
     judge(&Source { parts, rules, test_log, is_one_client, order: Order::File }, options)
 }
 
-/// Checks a history in file order. If time runs backwards in a file and timestamp order gives the
-/// opposite verdict, the history is ambiguous and is rejected.
+/// Checks a history in file order. If time runs backwards in a file and timestamp order does not give
+/// the same verdict, the history is ambiguous and is rejected.
 pub fn judge(source: &Source, options: &Options) -> Result<Report, Unreadable> {
     Ok(judge_with_example(source, options)?.0)
 }
@@ -203,10 +202,8 @@ fn judge_with_example(
     drop(inquiry);
     if let Some(inversion) = inversion.filter(|_| report.verdict != "unknown") {
         let options = Options { explanation_steps: 0, every_key: false, ..options.clone() };
-        let by_time = finish(&Source { order: Order::Time, ..*source }, &options);
-        if let Ok(other) = by_time.map(|it| it.report())
-            && ![report.verdict, "unknown"].contains(&other.verdict)
-        {
+        let other = finish(&Source { order: Order::Time, ..*source }, &options)?.report();
+        if other.verdict != report.verdict {
             return Err(inversion.refusal(&report.heading(), &other.heading()));
         }
     }

@@ -6,7 +6,8 @@ use std::borrow::Cow;
 /// A line of a report is shortened to about this many bytes.
 const LINE_MAX: usize = 2_000;
 
-/// Decodes a file as UTF-8, or as UTF-16 if its byte order mark says so, and drops the mark.
+/// Decodes a file as UTF-8, or as UTF-16 if its byte order mark says so, and drops the mark. Every line
+/// of the result ends in LF or CRLF.
 ///
 /// # Errors
 /// Fails if the bytes are not such a text. No character is ever replaced,
@@ -27,16 +28,28 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, Unreadable> {
                       it as UTF-8 without them, or unpack it if it is an archive";
         return refuse(at, reason);
     }
-    Ok(text.into_owned())
+    Ok(end_lines(&text))
+}
+
+/// Turns each carriage return that stands alone into LF. A record or a test may follow one, as after
+/// a progress bar, and would otherwise go unseen.
+fn end_lines(text: &str) -> String {
+    let mut pieces = text.split('\r');
+    let mut out = String::with_capacity(text.len());
+    out.extend(pieces.next());
+    for piece in pieces {
+        out.extend([if piece.starts_with('\n') { "\r" } else { "\n" }, piece]);
+    }
+    out
 }
 
 /// Makes every line end in LF, and removes the byte order marks that are left where files were
-/// concatenated. A record may follow a carriage return, as after a progress bar.
+/// concatenated.
 pub fn plain(text: &str) -> Cow<'_, str> {
     if !text.contains('\r') && !text.contains('\u{feff}') {
         return Cow::Borrowed(text);
     }
-    let text = text.replace("\r\n", "\n").replace('\r', "\n").replace("\n\u{feff}", "\n");
+    let text = end_lines(text).replace('\r', "").replace("\n\u{feff}", "\n");
     Cow::Owned(text.trim_prefix('\u{feff}').into())
 }
 

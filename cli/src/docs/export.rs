@@ -43,6 +43,12 @@ pub fn run(arguments: &Arguments) -> Status {
         Ok(run) => run,
         Err(status) => return status,
     };
+    let until_us = arguments.until.unwrap_or(0);
+    if let Err(status) =
+        play::check_within("--until", until_us, run.end_us(), arguments.file.display())
+    {
+        return status;
+    }
     let status = play::seek(&mut run, arguments.until, arguments.file.display());
     if arguments.until.is_none() && status == Status::Done {
         // Judge the final expectations, because a recording includes their verdicts.

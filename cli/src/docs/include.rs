@@ -33,8 +33,6 @@ pub struct Unresolved {
     /// The line of the page.
     pub line: u32,
     pub why: String,
-    /// The site's own configuration may still resolve it, so it need not be a mistake.
-    pub depends_on_site: bool,
 }
 
 impl Expanded {
@@ -99,8 +97,9 @@ impl Expander {
             } else if let Some(include) = Include::of(trimmed) {
                 self.follow(&include, file, line, depth)?;
             } else if trimmed.starts_with("{%") && trimmed.contains("include") {
-                let why = "only the site's template engine can resolve this include".into();
-                return Err(Unresolved { line, why, depends_on_site: true });
+                let why = "only the site's template engine can resolve this include, so the block cannot be \
+                           tested. Use another kind of include, or test the built page".into();
+                return Err(Unresolved { line, why });
             } else {
                 self.out.text.extend([text, "\n"]);
                 let included = via.map(|_| (shared.clone(), number));
@@ -120,7 +119,6 @@ impl Expander {
         let error = |why: String| Unresolved {
             line,
             why: format!("cannot include {}: {why}", include.path),
-            depends_on_site: false,
         };
         self.includes += 1;
         if depth == DEPTH_MAX || self.includes > INCLUDES_MAX {
@@ -129,10 +127,7 @@ impl Expander {
                  include itself?"
             )));
         }
-        let Some(path) = include.find(from) else {
-            let depends_on_site = include.depends_on_site();
-            return Err(Unresolved { depends_on_site, ..error("no such file was found".into()) });
-        };
+        let path = include.find(from).ok_or_else(|| error("no such file was found".into()))?;
         let file = TextFile::open(&path, Limit::SCENARIO).map_err(|why| error(why.to_string()))?;
         self.bytes += file.content.len();
         Limit::SCENARIO.check(self.bytes).map_err(|why| error(why.to_string()))?;

@@ -5,8 +5,9 @@ use crate::docs::tags::{Tagged, tagged};
 use crate::shared::file::{Limit, TextFile, is_standard};
 use crate::shared::input;
 use crate::shared::markdown::{self, PageError};
-use crate::shared::output::plain;
+use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
+use std::fs::File;
 use std::path::{Path, PathBuf};
 
 /// A scenario and where it is written.
@@ -48,11 +49,24 @@ pub fn collect(
         let skipped = name.starts_with('.') || name == "node_modules" || name == "target";
         if path.is_dir() && !skipped {
             collect(&path, files, seen)?;
-        } else if path.is_file() && (is_markdown(&path) || is_html(&path) || is_scenario(&path)) {
+        } else if path.is_file() && (is_scenario(&path) || is_page_to_test(&path)) {
             files.push(path);
         }
     }
     Ok(())
+}
+
+/// Whether a file in a folder is a page that may have a scenario. Our markup is ASCII, so a page in an
+/// unknown encoding has none if its ASCII characters have none.
+fn is_page_to_test(path: &Path) -> bool {
+    let is_unrelated = |bytes: Vec<u8>| {
+        let is_foreign = !bytes.contains(&0) && str::from_utf8(&bytes).is_err();
+        is_foreign
+            && scenarios(path, &String::from_utf8_lossy(&bytes).replace('\r', "\n"))
+                .is_ok_and(|it| it.is_empty())
+    };
+    (is_markdown(path) || is_html(path))
+        && !File::open(path).and_then(|file| Limit::MARKDOWN.read(file)).is_ok_and(is_unrelated)
 }
 
 fn has_extension(path: &Path, wanted: &str) -> bool {
@@ -81,25 +95,20 @@ pub fn open(file: &Path) -> Option<TextFile> {
     input::open(file, limit)
 }
 
-/// The scenarios of a file, in their order. Warns of those that only the site's tool can find.
+/// The scenarios of a file, in their order.
 pub fn scenarios(file: &Path, text: &str) -> Result<Vec<Found>, PageError> {
     let found = |first, scenario, options: &str| {
         let (file, options) = (file.to_path_buf(), options.to_string());
         Found { file, first, scenario, options, is_named: false }
     };
-    let in_page = |first, text: &str, options: &str| match expand(text, file, first) {
-        Err(Unresolved { line, why, depends_on_site: true }) => {
-            warn(file, line, &format!("this scenario is not played: {why}"));
-            None
-        }
-        scenario => Some(found(first, scenario, options)),
-    };
+    let in_page =
+        |first, text: &str, options: &str| found(first, expand(text, file, first), options);
     let in_tags = |html: &str| -> Vec<Found> {
         let of = |tag: Tagged| match &tag.file {
             None => in_page(tag.first, &tag.text, &tag.options),
             Some(address) => named(file, &tag, address),
         };
-        tagged(html).into_iter().filter_map(of).collect()
+        tagged(html).into_iter().map(of).collect()
     };
     // Standard input has no extension. No line of a scenario begins like a fence.
     let is_fence = |line: &str| ["```", "~~~"].iter().any(|it| line.trim_start().starts_with(it));
@@ -107,7 +116,7 @@ pub fn scenarios(file: &Path, text: &str) -> Result<Vec<Found>, PageError> {
         let blocks = markdown::try_blocks(text)?;
         let has_tags = text.to_ascii_lowercase().contains("<happens-before");
         let mut all = if has_tags { in_tags(&markdown::html(text)) } else { Vec::new() };
-        all.extend(blocks.iter().filter_map(|it| in_page(it.first(), &it.content, &it.options)));
+        all.extend(blocks.iter().map(|it| in_page(it.first(), &it.content, &it.options)));
         all.sort_by_key(|found| found.first);
         all
     } else if is_html(file) {
@@ -117,22 +126,31 @@ pub fn scenarios(file: &Path, text: &str) -> Result<Vec<Found>, PageError> {
     })
 }
 
-/// The scenario file in a tag's `src`, with the tag's options. A path that does not lead from the
-/// page to a file is skipped with a warning, because only the site's tool can resolve it.
-fn named(page: &Path, tag: &Tagged, address: &str) -> Option<Found> {
-    let file = page.parent().unwrap_or(page).join(address);
-    if !Path::new(address).is_relative() || !file.is_file() {
+/// The scenario file in a tag's `src`, with the tag's options.
+fn named(page: &Path, tag: &Tagged, address: &str) -> Found {
+    let options = tag.options.clone();
+    let Some(file) = find(page, address) else {
         let why =
-            format!("this tag is not played, because {address} is not a file next to the page");
-        warn(page, tag.first, &why);
-        return None;
-    }
+            format!("no file was found for this tag's src, {address}. Give its path from the page");
+        let scenario = Err(Unresolved { line: tag.first, why });
+        return Found { file: page.into(), first: tag.first, scenario, options, is_named: false };
+    };
     let scenario = TextFile::open(&file, Limit::SCENARIO)
         .map(|file| Expanded::plain(file.content, 1))
-        .map_err(|error| Unresolved { line: 1, why: error.to_string(), depends_on_site: false });
-    Some(Found { file, first: 1, scenario, options: tag.options.clone(), is_named: true })
+        .map_err(|error| Unresolved { line: 1, why: error.to_string() });
+    Found { file, first: 1, scenario, options, is_named: true }
 }
 
-fn warn(page: &Path, line: u32, what: &str) {
-    eprintln!("warning: {}", plain(&format!("{}:{line}: {what}", page.display())));
+/// The file at an address in a page. Only the site's configuration says where `/` is, so this tries
+/// each folder from the page's upwards, and the folders of static files in them.
+fn find(page: &Path, address: &str) -> Option<PathBuf> {
+    let path = percent_decode_str(address.split(['?', '#']).next()?).decode_utf8().ok()?;
+    let Some(path) = path.strip_prefix('/') else {
+        // A site may also serve `a.md` as `a/index.html`, which is one folder deeper.
+        let paths = [&*path, path.trim_prefix("../")].map(|it| page.with_file_name("").join(it));
+        return paths.into_iter().find(|it| it.is_file());
+    };
+    let roots =
+        page.ancestors().skip(1).flat_map(|it| ["", "public", "static"].map(|root| it.join(root)));
+    roots.map(|root| root.join(path.trim_start_matches('/'))).find(|it| it.is_file())
 }

@@ -1,9 +1,10 @@
-//! Text files: reads them up to a size limit, and rewrites a file in the encoding that it had.
+//! Files: reads them up to a size limit, replaces them in one step, and rewrites a text in the encoding
+//! that it had.
 
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
 use happens_before_histories::decode;
-use std::fs::{File, OpenOptions};
-use std::io::{self, Read, Write};
+use std::fs::{self, File};
+use std::io::{self, BufWriter, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 
 /// The largest file of one kind that is read. `docs/reference/limits.md` lists these.
@@ -67,6 +68,55 @@ pub fn warn_if_standard(flag: &str, path: &Path) {
     }
 }
 
+/// Whether a path leads to a device, a pipe or an open descriptor, which has no content to replace.
+pub fn is_stream(path: &Path) -> bool {
+    path.metadata().is_ok_and(|it| !it.is_file())
+        || ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc/self/fd"]
+            .iter()
+            .any(|it| path.starts_with(it))
+}
+
+/// Creates or replaces a file, keeping its permissions and any symbolic link to it. The new content is
+/// written beside it first, so a failure leaves the old file intact. Creates its folder if necessary.
+pub fn replace<T>(
+    path: &Path,
+    fill: impl FnOnce(&mut dyn Write) -> io::Result<T>,
+) -> io::Result<T> {
+    let write = |to: &mut dyn Write| {
+        let mut out = BufWriter::new(to);
+        fill(&mut out).and_then(|result| out.flush().map(|()| result))
+    };
+    if is_stream(path) {
+        // If standard output is a file, a second descriptor would have a position of its own.
+        return match is_same(path, "/dev/stdout".as_ref()) {
+            true => write(&mut io::stdout()),
+            false => write(&mut File::options().append(true).open(path)?),
+        };
+    }
+    // Renaming would replace even a read-only file, so ask for write access first.
+    let permissions = match File::options().write(true).open(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => None,
+        old => Some(old?.metadata()?.permissions()),
+    };
+    let mut path = std::path::absolute(path)?;
+    while let Ok(target) = path.read_link() {
+        path.pop();
+        path.push(target);
+    }
+    let folder = path.parent().unwrap_or(&path);
+    fs::create_dir_all(folder)?;
+    let mut new = tempfile::Builder::new().make_in(folder, |path| File::create_new(path))?;
+    if let Some(permissions) = &permissions {
+        new.as_file().set_permissions(permissions.clone())?;
+    }
+    let result = write(new.as_file_mut())?;
+    if permissions.is_some() {
+        new.as_file().sync_all()?;
+    }
+    new.persist(&path)?;
+    Ok(result)
+}
+
 impl TextFile {
     /// Reads a file, or standard input for `-`.
     pub fn open(path: &Path, limit: Limit) -> io::Result<TextFile> {
@@ -79,9 +129,7 @@ impl TextFile {
         };
         let mark = Encoding::for_bom(&bytes).map(|(encoding, _)| encoding);
         let content = decode(bytes).map_err(|wrong| io::Error::other(wrong.to_string()))?;
-        // A carriage return alone ends a line too. Otherwise a page's tests could go unseen.
-        let lines: Vec<String> = content.split("\r\n").map(|it| it.replace('\r', "\n")).collect();
-        Ok(TextFile { content: lines.join("\r\n"), path: path.to_path_buf(), mark })
+        Ok(TextFile { content, path: path.to_path_buf(), mark })
     }
 
     /// The ending of the first line.
@@ -90,15 +138,11 @@ impl TextFile {
         if first.ends_with("\r\n") { "\r\n" } else { "\n" }
     }
 
-    /// Replaces the file, keeping its encoding, its permissions and any symbolic link to it. The
-    /// new content is written beside it first, so a full disk leaves the old file intact.
+    /// Replaces the file, keeping its encoding.
     pub fn rewrite(&self, content: &str) -> io::Result<()> {
-        let path = self.path.canonicalize()?;
-        let (true, Some(folder)) = (path.is_file(), path.parent()) else {
+        if is_standard(&self.path) || is_stream(&self.path) {
             return Err(io::Error::other("it is not a regular file"));
-        };
-        // Renaming would replace even a read-only file, so ask for write access first.
-        let permissions = OpenOptions::new().write(true).open(&path)?.metadata()?.permissions();
+        }
         let text = String::from_iter(self.mark.map(|_| '\u{feff}')) + content;
         // `encoding_rs` has no encoder for UTF-16.
         let utf16 = |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();
@@ -107,12 +151,7 @@ impl TextFile {
             Some(mark) if mark == UTF_16BE => utf16(u16::to_be_bytes),
             _ => text.into_bytes(),
         };
-        let mut new = tempfile::NamedTempFile::new_in(folder)?;
-        new.write_all(&bytes)?;
-        new.as_file().set_permissions(permissions)?;
-        new.as_file().sync_all()?;
-        new.persist(&path)?;
-        Ok(())
+        replace(&self.path, |out| out.write_all(&bytes))
     }
 }
 

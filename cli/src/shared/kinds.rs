@@ -3,6 +3,7 @@
 use crate::shared::recordings::is_recording;
 use happens_before::language::parse;
 use happens_before_maelstrom::DECLARATIONS;
+use happens_before_test::shell_word;
 use std::path::Path;
 
 /// What a file holds.
@@ -57,10 +58,11 @@ impl Kind {
             Kind::Log => ("a log with vector clocks", "analyse it", "causal"),
             Kind::Program => ("a program", "test it", "maelstrom test -w WORKLOAD --bin"),
         };
-        let name = path.display();
+        let name = path.display().to_string();
         eprintln!(
             "error: {name} is {what}, and this command {wanted}. To {purpose}: happens-before \
-             {command} {name}"
+             {command} {}",
+            shell_word(&name)
         );
     }
 }

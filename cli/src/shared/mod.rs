@@ -13,6 +13,7 @@ pub mod play;
 pub mod protocol_names;
 pub mod recording;
 pub mod recordings;
+pub mod saving;
 mod server;
 pub mod serving;
 pub mod shrink;

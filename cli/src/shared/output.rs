@@ -88,8 +88,13 @@ pub fn warn_ignored(flag: &str, why: &str) {
 
 /// Refuses a flag that can have no effect, so that nobody takes the result for what it asks.
 pub fn refuse_flag(flag: &str, why: &str) -> Status {
-    eprintln!("error: {flag} cannot be used here, because {why}");
+    eprintln!("error: {}", cannot_apply(flag, why));
     Status::Unreadable
+}
+
+/// The error for such a flag.
+pub fn cannot_apply(flag: &str, why: &str) -> String {
+    format!("{flag} cannot be used here, because {why}")
 }
 
 /// "1 run", "2 runs".

@@ -1,5 +1,6 @@
 //! Plays a run, and says so if a limit stops it.
 
+use super::output::refuse_flag;
 use super::status::Status;
 use happens_before::run::{Run, STEPS_PER_CALL, Stop, seconds};
 use happens_before::stamps::Stamps;
@@ -17,6 +18,17 @@ pub fn limit(run: &Run) -> Option<Limit> {
 /// Says that a run reached a limit at this time.
 pub fn cut_short_at(time_us: u64, limit: impl Display) -> String {
     format!("the run was cut short at {}, because it reached {limit}", seconds(time_us))
+}
+
+/// Refuses a flag's time if it is after the end of the run or recording `name`.
+pub fn check_within(
+    flag: &str,
+    time_us: u64,
+    end_us: Option<u64>,
+    name: impl Display,
+) -> Result<(), Status> {
+    let Some(end) = end_us.filter(|end_us| time_us > *end_us).map(seconds) else { return Ok(()) };
+    Err(refuse_flag(flag, &format!("{} is after the end of {name}, at {end}", seconds(time_us))))
 }
 
 /// Plays a run to a time; without one, to its end. If it reaches a limit first, warns

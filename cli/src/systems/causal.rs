@@ -1,7 +1,8 @@
 //! `causal FILE`: analyses the happens-before relation in a log with vector clocks.
 
-use crate::shared::file::{is_same, is_standard, warn_if_standard};
-use crate::shared::output::{counted, out_line, print_json_line, warn_ignored};
+use crate::shared::arguments::path_to_write;
+use crate::shared::output::{counted, out_line, print_json_line, refuse_flag};
+use crate::shared::saving::Output;
 use crate::shared::status::Status;
 use crate::systems::files;
 use happens_before_histories::causal::{Options, Report, causal_files, recorded_files};
@@ -32,7 +33,7 @@ pub struct Arguments {
     #[arg(long, num_args = 2, value_names = ["A", "B"])]
     relation: Option<Vec<String>>,
     /// Write the log as a recording that the playground can play.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", value_parser = path_to_write())]
     trace: Option<PathBuf>,
     /// Print the result as one JSON object.
     #[arg(long)]
@@ -42,19 +43,13 @@ pub struct Arguments {
 /// Reads a log and prints its analysis.
 pub fn run(arguments: &Arguments) -> Status {
     let Some(files) = files::log(&arguments.files) else { return Status::Unreadable };
-    if let Some(trace) = &arguments.trace {
-        let is_overwritten = |log: &Path| !is_standard(log) && is_same(log, trace);
-        if files.first_lines().any(|(log, _)| is_overwritten(log.as_ref())) {
-            eprintln!("error: --trace needs a file other than the log");
-            return Status::Unreadable;
-        }
-        warn_if_standard("--trace", trace);
-    }
     let relation = match arguments.relation.as_deref() {
         Some([a, b]) => Some((a.clone(), b.clone())),
         Some(_) => {
-            warn_ignored("--relation", "it is given more than once; ask about one pair at a time");
-            None
+            return refuse_flag(
+                "--relation",
+                "it is given more than once; ask about one pair at a time",
+            );
         }
         None => None,
     };
@@ -64,12 +59,10 @@ pub fn run(arguments: &Arguments) -> Status {
         execution: arguments.execution.clone(),
         relation,
     };
-    let Some(report) = read(&files, &options, arguments.trace.as_deref()) else {
-        return Status::Unreadable;
+    let report = match read(&files, &options, arguments.trace.as_deref()) {
+        Ok(report) => report,
+        Err(status) => return status,
     };
-    if arguments.delimiter.is_some() && report.executions == [""] {
-        warn_ignored("--delimiter", "it does not split this log into executions");
-    }
     if arguments.json {
         let starts = files.first_lines().map(|(name, first_line)| Start { name, first_line });
         let files = if starts.len() > 1 { starts.collect() } else { Vec::new() };
@@ -96,13 +89,23 @@ struct Start<'a> {
 }
 
 /// Analyses a log, and writes its recording if asked to. Prints an error if that fails.
-fn read(files: &Files, options: &Options, trace: Option<&Path>) -> Option<Report> {
-    let complain = |wrong| files::complain(files, &wrong);
-    let Some(file) = trace else { return causal_files(files, options).map_err(complain).ok() };
-    let (recording, report) = recorded_files(files, options).map_err(complain).ok()?;
-    let written = std::fs::write(file, recording);
-    written.map_err(|error| eprintln!("error: cannot write {}: {error}", file.display())).ok()?;
-    Some(report)
+fn read(files: &Files, options: &Options, trace: Option<&Path>) -> Result<Report, Status> {
+    let read = match trace {
+        Some(_) => recorded_files(files, options),
+        None => causal_files(files, options).map(|report| (String::new(), report)),
+    };
+    let (recording, report) = read.map_err(|wrong| {
+        files::complain(files, &wrong);
+        Status::Unreadable
+    })?;
+    if options.delimiter.is_some() && report.executions == [""] {
+        return Err(refuse_flag("--delimiter", "it does not split this log into executions"));
+    }
+    if let Some(path) = trace {
+        let logs = Vec::from_iter(files.first_lines().map(|(name, _)| name));
+        Output::Recording.save(&[(path.into(), recording)], &logs)?;
+    }
+    Ok(report)
 }
 
 fn tell(report: &Report, files: &Files) {

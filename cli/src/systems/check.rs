@@ -1,7 +1,7 @@
 //! `check FILE`: whether a history that was recorded elsewhere satisfies a consistency model.
 
 use super::files;
-use crate::shared::output::{counted, out_line, print_json_line, warn_ignored};
+use crate::shared::output::{counted, out_line, print_json_line, refuse_flag};
 use crate::shared::status::{Judged, Status};
 use clap::ValueEnum;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -87,9 +87,12 @@ pub fn run(arguments: &Arguments) -> Judged {
     rules.allow_negative_balances = arguments.allow_negative_balances;
     match check_files_with(&files, &options, rules) {
         Ok(mut report) => {
-            report.ignored_options().for_each(|ignored| eprintln!("warning: {ignored}"));
+            if let Some((flag, why)) = report.ignored_options().next() {
+                return Err(refuse_flag(flag, why));
+            }
             if arguments.budget.is_some() && !report.may_search() {
-                warn_ignored("--budget", &format!("{} is checked without a search", report.model));
+                let why = format!("{} is checked without a search", report.model);
+                return Err(refuse_flag("--budget", &why));
             }
             let chosen =
                 arguments.files.iter().any(|path| path.is_dir()).then(|| files.locate(1).0);

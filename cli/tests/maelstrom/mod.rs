@@ -138,17 +138,49 @@ fn check_uses_the_isolation_level_of_the_test() {
 }
 
 #[test]
-fn maelstrom_flags_that_do_not_apply_are_accepted() {
+fn a_model_that_is_checked_only_in_part_gives_no_pass() {
     let flags = "-w txn-list-append --node-count 1 --time-limit 0.5 --rate 1 --rate 99.5 --no-ssh \
-                 --leave-db-running --logging-json --consistency-models update-atomic";
+                 --consistency-models update-atomic --consistency-models read-committed";
     let parts = [
         "99.5 requests per second",
-        "--no-ssh is ignored",
-        "update-atomic cannot be checked in full",
+        "unknown  Results are valid: no violation of read-atomic was found, but update-atomic cannot",
         "Test 2 of 2",
         " without a target",
     ];
-    Place::new().test(flags, 0, &parts);
+    let place = Place::new();
+    assert!(!place.test(flags, 2, &parts).contains("looks good"));
+    let results = place.read(&format!("{}/results.edn", place.results("txn-list-append")));
+    assert!(results.ends_with(" :valid? :unknown}\n"), "{results}");
+}
+
+#[test]
+fn what_a_test_would_not_honour_is_refused() {
+    let place = Place::new();
+    for (words, complaint) in [
+        ("–-nemesis partition", "Type --nemesis again"),
+        ("-w echo —nemesis partition", "Type --nemesis again"),
+        ("‑w echo", "does not begin with plain hyphens"),
+        ("\u{200b}--nemesis partition", "Type --nemesis again"),
+        ("--nemesis partition kill", "“kill” belongs to no flag"),
+        ("--rate 1 000", "“000” belongs to no flag"),
+        ("--nemesis partition --node-count 1", "needs at least two nodes"),
+        ("--nemesis partition --nemesis kill --time-limit 0.01", "--nemesis partition cannot"),
+        ("--nemesis-interval 1", "there is no --nemesis"),
+        ("--latency-dist exponential", "--latency is 0"),
+        ("--consistency-models serializable", "no effect on the workload lin-kv"),
+        ("-w echo --topology line", "no effect on the workload echo"),
+        ("--leave-db-running", "--leave-db-running"),
+        ("./a-b 2-fast ./-c -- –-nemesis", "cannot start ./missing"),
+    ] {
+        assert_has(
+            &place.call(&format!("maelstrom test --bin ./missing {words}")),
+            3,
+            &[complaint],
+        );
+    }
+    let (_, text) =
+        finish(place.command("maelstrom test --bin").arg("it's here").spawn().expect("a child"));
+    assert!(cfg!(windows) || text.contains("--bin \"it's\" here"), "{text}");
 }
 
 #[test]
@@ -160,7 +192,7 @@ fn results_have_the_keys_of_each_workload_and_the_history_has_the_nemesis() {
             &[":lost (0 1 ", ":stable-count 0"][..],
         ),
         ("g-set --node-count 1", 0, &[":lost-count 0,", ":lost (),", ":stable-latencies {0 0,"]),
-        ("g-counter counter --node-count 1", 0, &[":final-reads (", ":acceptable (["]),
+        ("g-counter --node-count 1 -- counter", 0, &[":final-reads (", ":acceptable (["]),
     ] {
         let place = Place::new();
         let text =
@@ -183,14 +215,11 @@ fn results_have_the_keys_of_each_workload_and_the_history_has_the_nemesis() {
 
 #[test]
 fn a_test_without_requests_is_unknown() {
-    let flags = "-w echo --node-count 1 --time-limit 0.1 --rate 0 –-nemesis";
+    let flags = "-w echo --node-count 1 --time-limit 0.1 --rate 0";
     Place::new().test(
         flags,
         2,
-        &[
-            "not judged  Requests are answered: the clients made no requests",
-            "Write --nemesis if you mean the flag",
-        ],
+        &["not judged  Requests are answered: the clients made no requests"],
     );
 }
 

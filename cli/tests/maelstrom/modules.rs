@@ -4,9 +4,9 @@ use super::{ECHO, Place, assert_has, programs};
 use serde_json::Value;
 use std::fs;
 
-const BROADCAST: &str = "-w broadcast --node-count 3 --time-limit 4 --recovery 2 --latency 10 \
-                         --nemesis partition --nemesis-interval 1 broadcast";
-const STORE: &str = "-w lin-kv --node-count 1 --time-limit 9 --rate 40 --nemesis-interval 2 lin-kv";
+const BROADCAST: &str = "broadcast -w broadcast --node-count 3 --time-limit 4 --recovery 2 \
+                         --latency 10 --nemesis partition --nemesis-interval 1";
+const STORE: &str = "lin-kv -w lin-kv --node-count 1 --time-limit 9 --rate 40 --nemesis-interval 2";
 
 impl Place {
     fn with_module() -> Place {
@@ -45,15 +45,13 @@ fn after<'a>(text: &'a str, words: &str) -> &'a str {
 }
 
 #[test]
-fn flags_for_the_other_kind_of_node_get_a_warning() {
-    let flags = "--node-timeout 60 --variations 0 --no-shrink";
+fn flags_for_the_other_kind_of_node_are_refused() {
     let place = Place::with_module();
-    let simulated = ["warning: --node-timeout has no effect in virtual time."];
-    let output = place.simulate(&format!("{BROADCAST} {flags}"), 0, &simulated);
-    assert_eq!(output.matches("has no effect").count(), 1, "{output}");
-    let real = ["--variations has no effect on real", "--no-shrink has no effect on real"];
-    let output = place.test(&format!("{ECHO} {flags}"), 0, &real);
-    assert_eq!(output.matches("has no effect").count(), 2, "{output}");
+    place.simulate(&format!("{BROADCAST} --node-timeout 60"), 3, &["no effect in virtual time"]);
+    place.test(&format!("{ECHO} --variations 2"), 3, &["real processes have no varied runs"]);
+    place.simulate(&format!("{ECHO} --latency 1 --variations 2"), 3, &["nothing to vary"]);
+    place.write("node.js", "require('./node').main();");
+    place.expect("maelstrom test --bin node.js word", 3, &["gets no arguments"]);
 }
 
 #[test]
@@ -73,7 +71,7 @@ fn a_seed_gives_the_same_files_alone_and_at_the_end_of_a_sweep() {
 #[test]
 fn a_failure_is_shrunk_and_its_replay_fails_until_the_program_is_fixed() {
     let place = Place::with_module();
-    let text = place.simulate(&format!("{BROADCAST} no-retries"), 1, &["    nodes 2\n"]);
+    let text = place.simulate(&format!("{BROADCAST} -- no-retries"), 1, &["    nodes 2\n"]);
     assert!(text.trim_end().ends_with("┻━┻"), "{text}");
     let shrunk = place.stored("broadcast", "shrunk.hb");
     assert_eq!(shrunk.matches("\nat ").count(), 1, "{shrunk}");
@@ -106,12 +104,12 @@ fn shrinking_a_missed_target_keeps_the_repair_and_the_times() {
 #[test]
 fn only_a_crash_loses_what_was_not_synced() {
     let place = Place::with_module();
-    let flags = |more: &str| format!("{STORE} {more} --test-count 4 --no-shrink");
-    let text = place.simulate(&flags("no-fsync --nemesis crash"), 1, &["VIOLATED  Results"]);
+    let flags = |more: &str| format!("{STORE} --test-count 4 --no-shrink {more}");
+    let text = place.simulate(&flags("--nemesis crash -- no-fsync"), 1, &["VIOLATED  Results"]);
     assert!(!text.contains("Replay it"), "{text}");
     assert!(after(&text, "VIOLATED  Results").contains(r#"lost writes to "writes.log""#), "{text}");
     assert!(text.contains("Unsynced data   The crash of n0 at "), "{text}");
-    place.simulate(&flags("no-fsync --nemesis kill"), 0, &["3 tests passed", "Test 4 of 4"]);
+    place.simulate(&flags("--nemesis kill -- no-fsync"), 0, &["3 tests passed", "Test 4 of 4"]);
     let passed = place.simulate(&flags("--nemesis crash"), 0, &[]);
     assert!(!passed.contains("Unsynced") && !passed.contains("Lost writes"), "{passed}");
     place.test("--nemesis crash", 3, &["needs the simulated disk"]);
@@ -121,7 +119,7 @@ fn only_a_crash_loses_what_was_not_synced() {
 fn the_nemesis_disk_catches_careless_storage_and_passes_careful_storage() {
     let place = Place::with_module();
     let flags = |storage: &str| {
-        format!("{STORE} {storage} --rate 10 --nemesis disk --test-count 12 --no-shrink")
+        format!("{STORE} --rate 10 --nemesis disk --test-count 12 --no-shrink -- {storage}")
     };
     for storage in ["", "renames"] {
         place.simulate(&flags(storage), 0, &["11 tests passed"]);
@@ -169,7 +167,7 @@ fn a_program_may_give_up_when_its_disk_gives_an_error() {
 #[test]
 fn nodes_that_never_exchange_a_message_do_not_pass() {
     let place = Place::with_module();
-    let flags = "-w lin-kv --node-count 3 --time-limit 5 --rate 30 lin-kv over-tcp";
+    let flags = "lin-kv over-tcp -w lin-kv --node-count 3 --time-limit 5 --rate 30";
     let parts = [
         "NODES NEVER EXCHANGED A MESSAGE",
         "seems to have tried to use the network",
@@ -347,7 +345,8 @@ fn a_node_that_was_down_for_every_write_is_not_blamed_and_the_sweep_goes_on() {
 #[test]
 fn a_module_has_the_names_and_logs_of_real_processes() {
     let place = Place::with_module();
-    let flags = "-w unique-ids --nodes a,b --time-limit 2 --log-stderr --log-net-recv unique-ids";
+    let flags =
+        "-w unique-ids --nodes a,b --time-limit 2 --log-stderr --log-net-recv -- unique-ids";
     let text = place.simulate(flags, 0, &["b: b has started", "recv a -> c1 {"]);
     assert!(!text.contains("Driver") && !text.contains("scenario.hb"), "{text}");
     assert_eq!(place.stored("unique-ids", "node-logs/a.log"), "a has started\n");
@@ -357,8 +356,8 @@ fn a_module_has_the_names_and_logs_of_real_processes() {
 #[test]
 fn a_bad_program_is_named_with_its_cause() {
     let place = Place::with_module();
-    place.simulate("-w echo --time-limit 1 bad panic", 1, &["no leader is known", "    nodes 1\n"]);
-    let text = place.simulate("-w echo bad loop", 1, &["endless loop"]);
+    place.simulate("bad panic -w echo --time-limit 1", 1, &["no leader is known", "    nodes 1\n"]);
+    let text = place.simulate("bad loop -w echo", 1, &["endless loop"]);
     assert!(!text.contains("Replay it"), "{text}");
     place.simulate("--bin gone.wasm", 3, &["cannot run gone.wasm: there is no such file"]);
     place.write("node.wasm", "#!/bin/sh\n");

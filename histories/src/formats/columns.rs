@@ -3,7 +3,7 @@
 //! log prefix. The error is not quoted, so it may continue on the following lines.
 
 use super::jepsen::needs_value;
-use super::{Entry, Event, Fault, Kind, Place, Reading, Unreadable, edn};
+use super::{Entry, Event, Fault, Kind, Place, Reading, Unreadable, edn, skipped};
 use crate::limits;
 use crate::text::without_colours;
 use crate::value::Value;
@@ -29,7 +29,7 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
         in_error = row.may_continue;
         reading.push(row.entry);
     }
-    Ok(())
+    skipped::check_lines(text, usize::MAX, reading)
 }
 
 /// Whether a line starts with a process and an operation type.

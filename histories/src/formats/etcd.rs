@@ -2,7 +2,7 @@
 //! the etcd test, is `INFO  jepsen.util - PROCESS :TYPE :F VALUE`. Later versions use a different
 //! line prefix (the "head") and log many other messages.
 
-use super::{Entry, Kind, Place, Reading, Unreadable, columns, time};
+use super::{Entry, Kind, Place, Reading, Unreadable, columns, skipped, time};
 use crate::models::Consistency;
 use crate::text::without_colours;
 
@@ -44,8 +44,11 @@ pub fn has_operation(line: &str) -> bool {
 /// The consistency model given on the command line at the start of a log, if there is exactly one.
 pub fn asked_consistency(log: &str) -> Option<Consistency> {
     let start = &log[..log.floor_char_boundary(COMMAND_LINE_WITHIN)];
-    let (_, rest) = start.split_once("--consistency-models")?;
-    rest.trim_start_matches([' ', '=']).split_whitespace().next()?.parse().ok()
+    let models = start.split("--consistency-models").skip(1);
+    let mut models =
+        models.map(|rest| rest.trim_start_matches([' ', '=']).split_whitespace().next());
+    let first = models.next()?;
+    first.filter(|_| models.all(|other| other == first))?.parse().ok()
 }
 
 /// The phase of the test run that the log has reached.
@@ -62,7 +65,7 @@ enum Phase {
 /// lines, and any output from a shell, the JVM or a client.
 pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
     let (mut in_message, mut phase) = (true, Phase::Running);
-    let mut foreign = Vec::new();
+    let (mut foreign, mut lines_of_run) = (Vec::new(), usize::MAX);
     reading.origin.is_log = true;
     reading.origin.consistency = asked_consistency(text);
     for (index, line) in text.lines().enumerate() {
@@ -101,7 +104,7 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
             if has_head && line.contains("Waiting for recovery") && phase == Phase::Running {
                 phase = Phase::Recovered;
             } else if has_head && line.contains("jepsen.core") && line.contains("Run complete") {
-                phase = Phase::Analysing;
+                (phase, lines_of_run) = (Phase::Analysing, lines_of_run.min(index));
             }
         } else if KINDS.iter().any(|kind| line.contains(kind)) {
             return wrong(
@@ -123,7 +126,7 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
                       :write 1`";
         return Err(Unreadable::new(1, reason));
     }
-    Ok(())
+    skipped::check_lines(text, lines_of_run, reading)
 }
 
 /// Whether a log message identifies the test as a Maelstrom test.

@@ -12,6 +12,7 @@ mod node_log;
 mod porcupine;
 mod processes;
 mod reading;
+mod skipped;
 #[cfg(test)]
 mod tests;
 mod time;
@@ -107,6 +108,7 @@ impl Format {
     fn parse(self, text: &str, meter: Meter) -> Result<Reading, Unreadable> {
         limits::check_input(text.len())?;
         let text = &*plain(text);
+        skipped::check_encoding(text)?;
         let mut reading = Reading { meter, ..Reading::default() };
         match self {
             Format::Etcd => etcd::read(text, &mut reading),

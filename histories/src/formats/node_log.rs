@@ -18,11 +18,11 @@ pub fn has_message(line: &str) -> bool {
 }
 
 fn logged(line: &str) -> Option<Logged<'_>> {
-    let (head, _) = line.split_once('{')?;
-    if !head.ends_with("Received ") && !head.ends_with("Sent ") {
-        return None;
-    }
-    let message = line[head.len()..].trim_end();
+    // Other output may precede it, if that did not end in a line break.
+    let follows_verb =
+        |at: &usize| ["Received ", "Sent "].iter().any(|it| line[..*at].ends_with(it));
+    let start = line.match_indices('{').map(|(at, _)| at).find(follows_verb)?;
+    let message = line[start..].trim_end();
     if message.starts_with("{\"") {
         let is_message = ["\"src\"", "\"dest\""].iter().any(|field| message.contains(field));
         return is_message.then_some(Logged::Json(message));

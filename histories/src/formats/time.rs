@@ -5,13 +5,6 @@ use jiff::civil::{Date, date};
 
 pub const SECOND: i64 = 1_000_000_000;
 
-/// Inversions up to this size are jitter and are not examined: a recorder reads its clock just
-/// before it appends to the history.
-const SLACK: i64 = SECOND / 1_000;
-
-/// The jitter allowed for a logger, which may block on the disk and may log only whole seconds.
-const LOG_SLACK: i64 = SECOND;
-
 /// A log line's timestamp must start within this many bytes.
 const HEAD_BYTES: usize = 40;
 
@@ -19,21 +12,20 @@ const HEAD_BYTES: usize = 40;
 /// order.
 ///
 /// An inversion alone is not an error. Jepsen timestamps an invocation before it reopens the client
-/// and records it afterwards, so its times can go back by seconds.
+/// and records it afterwards, so its times can go back by seconds. But none is too small to matter,
+/// because a file does not say in which unit its times are.
 pub fn first_inversion(reading: &Reading) -> Option<Inversion> {
     // Without invocations, the order of the records says nothing about real time.
     if reading.origin.is_indexed || reading.events.iter().all(|event| event.kind != Kind::Invoke) {
         return None;
     }
-    let slack = if reading.origin.is_log { LOG_SLACK } else { SLACK };
     let mut latest: Option<(i64, usize)> = None;
     for event in &reading.events {
         let Some(stamp) = event.stamp else { continue };
         if let Some((time, after_line)) = latest
-            && time.saturating_sub(stamp) > slack
+            && stamp < time
         {
-            let by_ns = time.saturating_sub(stamp);
-            return Some(Inversion { line: event.place.line, after_line, by_ns });
+            return Some(Inversion { line: event.place.line, after_line });
         }
         latest = latest.max(Some((stamp, event.place.line)));
     }
@@ -45,7 +37,6 @@ pub fn first_inversion(reading: &Reading) -> Option<Inversion> {
 pub struct Inversion {
     pub line: usize,
     pub after_line: usize,
-    by_ns: i64,
 }
 
 impl Inversion {
@@ -57,12 +48,11 @@ impl Inversion {
     /// The error for a history whose verdict differs between file order and timestamp order.
     pub fn refusal(&self, in_file_order: &str, by_time: &str) -> Unreadable {
         let reason = format!(
-            "time runs backwards: this record is {:.3} s earlier than the one in line {}, and the \
+            "time runs backwards: this record is earlier than the one in line {}, and the \
              verdict depends on it (\"{in_file_order}\" in the order of the file, \"{by_time}\" in \
              the order of time). If logs were concatenated, give them as separate files. If the \
              order of the file is right, number its records 0, 1, 2, ... in a field called index, \
              as Jepsen's history.edn does",
-            self.by_ns as f64 / SECOND as f64,
             self.after_line
         );
         Unreadable::new(self.line, reason)

@@ -35,6 +35,15 @@ impl Consistency {
         }
     }
 
+    /// Whether this is an isolation level in which a transaction follows all that ended before it began.
+    pub(crate) fn orders_by_real_time(self) -> bool {
+        fn is_strong(model: transactions::Model) -> bool {
+            model == transactions::Model::StrongReadUncommitted
+                || model.implies().iter().copied().any(is_strong)
+        }
+        matches!(self, Consistency::Isolation(model) if is_strong(model))
+    }
+
     /// The name on the command line, such as `snapshot-isolation` or `causal`.
     pub fn name(self) -> String {
         self.words().trim_end_matches(" consistency").to_lowercase().replace(' ', "-")

@@ -19,7 +19,7 @@ mod versioned;
 mod views;
 mod workloads;
 
-pub use calls::{Call, Ending};
+pub use calls::{Call, Ending, lacks_invocations};
 pub use consistency::Consistency;
 pub use objects::words;
 pub use subject::Subject;

@@ -33,10 +33,10 @@ pub fn initial_value(calls: &[Call], model: Model) -> Option<String> {
     let mut values: BTreeSet<&Value> = early.map(|(_, value, ..)| value).collect();
     let value = values.pop_first().filter(|_| values.is_empty())?;
     (*value != Value::Nil && value.word() != Some("")).then(|| {
-        let quote = if value.int().is_some() { "" } else { "'" };
+        let value = value.to_string();
+        let word = shlex::try_quote(&value).unwrap_or_default();
         format!(
-            "{value} was read before anyone wrote it: if it is the initial value, use --init \
-             {quote}{value}{quote}"
+            "{value} was read before anyone wrote it: if it is the initial value, use --init {word}"
         )
     })
 }

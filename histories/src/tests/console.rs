@@ -110,4 +110,37 @@ fn the_log_says_which_consistency_was_tested() {
     let report = judged(&text).unwrap();
     assert_eq!((report.verdict, report.consistency.as_str()), ("ok", "read-committed"));
     assert_eq!(verdict(&text.replace("--consistency-models", "")), "violated");
+    let twice = text.replace("read-committed", "read-committed --consistency-models PL-SS");
+    assert_eq!(verdict(&twice), "violated");
+}
+
+#[test]
+fn a_line_that_may_be_an_operation_is_not_skipped() {
+    let failed = "2\t:invoke\t:write\t2\n2\t:info\t:write\t2\tan error\n";
+    for before in [log(&STALE[..3]), log(&[STALE[0], "jepsen.core: Hi"]), failed.into()] {
+        let line = before.lines().count() + 1;
+        for record in [
+            "{:type :ok, :f :read, :value 7, :process 1}",
+            r#"{"process":1,"type":"ok","f":"read","value":7}"#,
+            "[1 :ok :read 7]",
+            "worker says 1 :ok :read 7",
+        ] {
+            refused(&format!("{before}{record}\n"), line, "seems to hold an operation");
+            // The client has printed the result that Jepsen then logs.
+            let echoed = format!("{}{record}\n{}", log(&STALE[..3]), log(&STALE[3..]));
+            assert_eq!(verdict(&echoed), "violated");
+        }
+    }
+}
+
+#[test]
+fn operations_in_utf8_do_not_vanish_in_a_utf16_log() {
+    let start = format!("\u{feff}{}再接続しています、上へ 三……\n", log(&STALE[..2]));
+    for bytes in [u16::to_le_bytes, u16::to_be_bytes] {
+        let start = Vec::from_iter(start.encode_utf16().flat_map(bytes));
+        assert!(judged(&crate::decode(start.clone()).unwrap()).is_ok());
+        let mut mixed = [start, log(&STALE[2..]).into_bytes()].concat();
+        mixed.resize(mixed.len().next_multiple_of(2), b'\n');
+        refused(&crate::decode(mixed).unwrap(), 4, "added to a file in UTF-16");
+    }
 }

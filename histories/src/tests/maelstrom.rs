@@ -109,7 +109,7 @@ fn node_logs_are_merged_by_time() {
 fn one_node_log_can_show_a_lost_message() {
     let sent = (1, r#""broadcast","message":4"#, r#""broadcast_ok""#);
     let read = |reply| verdict(&node_log("n0", &[sent, (9, r#""read""#, reply)]));
-    assert_eq!(read(r#""read_ok","messages":[4]"#), "ok");
+    assert_eq!(read(r#""read_ok","messages":[4]"#), "unknown", "the log of n1 is missing");
     assert_eq!(read(r#""read_ok","messages":[]"#), "violated");
     assert_eq!(read(r#""read_ok","messages":[4,5]"#), "unknown");
 }

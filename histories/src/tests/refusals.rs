@@ -79,7 +79,7 @@ fn an_option_that_cannot_apply_is_ignored_and_the_report_says_so() {
     let append = edn(&[(0, "txn", "[[:append 1 1]]", "[[:append 1 1]]")]);
     let report = check(&append, &options).unwrap();
     assert_eq!((report.verdict, report.init.as_str()), ("unknown", "nil"));
-    let flags: Vec<_> = report.ignored_options().filter_map(|it| it.split(' ').next()).collect();
+    let flags: Vec<_> = report.ignored_options().map(|(flag, _)| flag).collect();
     assert_eq!(flags, ["--init", "--every-key"]);
 }
 

@@ -3,11 +3,13 @@
 mod subject;
 
 use crate::shared::arguments::time_of;
-use crate::shared::file::{is_same, is_standard};
-use crate::shared::output::{out, warn_ignored};
+use crate::shared::file::is_standard;
+use crate::shared::output::{out, refuse_flag};
+use crate::shared::play;
+use crate::shared::saving::Output;
 use crate::shared::status::Status;
 use happens_before::picture::Size;
-use happens_before::run::{Presentation, seconds};
+use happens_before::run::Presentation;
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 use subject::Subject;
@@ -88,7 +90,7 @@ pub struct Arguments {
     #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = size_of)]
     size: Option<Size>,
     /// The file to write, or - for standard output. A folder gets one file per picture, and is
-    /// created if necessary.
+    /// created if necessary. Only earlier output of this command is replaced.
     #[arg(short, long, value_name = "PATH", default_value = "-")]
     output: PathBuf,
 }
@@ -117,10 +119,6 @@ fn size_of(word: &str) -> Result<Size, String> {
 /// Plays each scenario and draws the requested instants.
 pub fn run(arguments: &Arguments) -> Status {
     let Arguments { files, at, output, .. } = arguments;
-    if files.iter().any(|file| is_same(file, output)) {
-        eprintln!("error: --output would overwrite the scenario");
-        return Status::Unreadable;
-    }
     let extension = output.extension().map(|it| it.to_string_lossy().to_ascii_lowercase());
     if let Some(format) = extension.filter(|it| OTHER_FORMATS.contains(&&**it) && !output.is_dir())
     {
@@ -145,73 +143,64 @@ pub fn run(arguments: &Arguments) -> Status {
         );
         return Status::Unreadable;
     }
-    if folder && let Err(error) = std::fs::create_dir_all(output) {
-        eprintln!("error: cannot make the folder {}: {error}", output.display());
-        return Status::Unreadable;
-    }
-    let mut worst = Status::Done;
-    for (index, file) in files.iter().enumerate() {
-        let mut subject = match Subject::load(file) {
-            Ok(subject) => subject,
-            Err(status) => return status,
-        };
-        let Some(view) = subject.view(arguments.view, file) else { return Status::Unreadable };
-        if index == 0 {
-            warn_of_ignored_flags(arguments, view);
-        }
-        if let (Subject::Run(run), View::Stage, true) = (&mut subject, view, arguments.plain) {
-            run.set_presentation(Presentation::Plain);
-        }
-        let name = name_of(file);
-        let extension = if view.is_text() { "txt" } else { "svg" };
-        let path = |when: &str| {
-            if folder { output.join(format!("{name}{when}.{extension}")) } else { output.clone() }
-        };
-        if let Some(end_us) = subject.end_us()
-            && let Some(late) = at.iter().find(|instant| instant.time_us > end_us)
-        {
-            let (word, end) = (&late.word, seconds(end_us));
-            let file = file.display();
-            eprintln!(
-                "warning: --at {word} is after the end of {file}, at {end}; its end is drawn instead"
-            );
-        }
-        if at.is_empty() {
-            worst = worst.max(subject.seek(None, view, file));
-            worst = worst.max(write(&path(""), &subject.drawn(view, arguments)));
-        }
-        for instant in at {
-            worst = worst.max(subject.seek(Some(instant.time_us), view, file));
-            let when = if at.len() > 1 { format!("-{}", instant.word) } else { String::new() };
-            worst = worst.max(write(&path(&when), &subject.drawn(view, arguments)));
-        }
-    }
-    worst
+    let draw_all = |file: &PathBuf| draw(file, arguments, folder).unwrap_or_else(|status| status);
+    files.iter().map(draw_all).max().unwrap_or(Status::Done)
 }
 
-fn warn_of_ignored_flags(arguments: &Arguments, view: View) {
+/// Draws the requested instants of one file.
+fn draw(file: &Path, arguments: &Arguments, is_to_folder: bool) -> Result<Status, Status> {
+    let Arguments { files, at, output, .. } = arguments;
+    let mut subject = Subject::load(file)?;
+    let view = subject.view(arguments.view, file).ok_or(Status::Unreadable)?;
+    if let Some((flag, why)) = misplaced_flag(arguments, view) {
+        return Err(refuse_flag(flag, why));
+    }
+    for instant in at {
+        play::check_within("--at", instant.time_us, subject.end_us(), file.display())?;
+    }
+    if let (Subject::Run(run), true) = (&mut subject, arguments.plain) {
+        run.set_presentation(Presentation::Plain);
+    }
+    let (kind, extension) =
+        if view.is_text() { (Output::Description, "txt") } else { (Output::Picture, "svg") };
+    let mut worst = Status::Done;
+    for instant in at.iter().map(Some).chain(at.is_empty().then_some(None)) {
+        worst = worst.max(subject.seek(instant.map(|it| it.time_us), view, file));
+        let text = subject.drawn(view, arguments)?;
+        if is_to_folder {
+            let when =
+                instant.filter(|_| at.len() > 1).map_or_default(|it| format!("-{}", it.word));
+            let path = output.join(format!("{}{when}.{extension}", name_of(file)));
+            kind.save(&[(path, text)], files)?;
+        } else if is_standard(output) {
+            out!("{text}");
+        } else {
+            kind.save(&[(output.clone(), text)], files)?;
+        }
+    }
+    Ok(worst)
+}
+
+/// A flag that cannot apply to this view, and why.
+fn misplaced_flag(arguments: &Arguments, view: View) -> Option<(&'static str, &'static str)> {
     let Arguments { since, find, theme, narrow, plain, size, .. } = arguments;
     let has_width = matches!(view, View::Stage | View::Sequence);
-    if find.is_some() && !matches!(view, View::Sequence | View::SequenceWords) {
-        warn_ignored("--find", "it applies only to --view sequence");
-    }
-    if since.is_some() && !matches!(view, View::Spacetime) {
-        warn_ignored("--since", "it applies only to --view spacetime");
-    }
-    if *plain && !matches!(view, View::Stage) {
-        warn_ignored("--plain", "it applies only to --view stage");
-    }
-    if *narrow && !has_width {
-        warn_ignored("--narrow", "it applies only to --view stage and --view sequence");
-    } else if *narrow && size.is_some() {
-        warn_ignored("--narrow", "--size gives the width");
-    }
-    if size.is_some() && !has_width {
-        warn_ignored("--size", "it applies only to --view stage and --view sequence");
-    }
-    if theme.is_some() && view.is_text() {
-        warn_ignored("--theme", "--view words has no colours");
-    }
+    let has_rows = matches!(view, View::Sequence | View::SequenceWords);
+    let needs_width = "it applies only to --view stage and --view sequence";
+    let flags = [
+        (find.is_some() && !has_rows, "--find", "it applies only to --view sequence"),
+        (
+            since.is_some() && !matches!(view, View::Spacetime),
+            "--since",
+            "it applies only to --view spacetime",
+        ),
+        (*plain && !matches!(view, View::Stage), "--plain", "it applies only to --view stage"),
+        (*narrow && !has_width, "--narrow", needs_width),
+        (*narrow && size.is_some(), "--narrow", "--size gives the width"),
+        (size.is_some() && !has_width, "--size", needs_width),
+        (theme.is_some() && view.is_text(), "--theme", "a view in words has no colours"),
+    ];
+    flags.into_iter().find(|it| it.0).map(|(_, flag, why)| (flag, why))
 }
 
 /// Whether a path that does not exist yet means a folder: it ends with a separator, or it has no
@@ -232,18 +221,4 @@ fn namesakes(files: &[PathBuf]) -> Option<(&Path, &Path)> {
         let first = files[..place].iter().find(|first| name_of(first) == name_of(second))?;
         Some((first.as_path(), second.as_path()))
     })
-}
-
-fn write(path: &Path, text: &str) -> Status {
-    if is_standard(path) {
-        out!("{text}");
-        return Status::Done;
-    }
-    match std::fs::write(path, text) {
-        Ok(()) => Status::Done,
-        Err(error) => {
-            eprintln!("error: cannot write {}: {error}", path.display());
-            Status::Unreadable
-        }
-    }
 }

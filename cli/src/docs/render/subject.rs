@@ -2,13 +2,14 @@
 
 use super::{Arguments, Theme, View};
 use crate::shared::input::{self, Input};
-use crate::shared::output::{plain, warn_ignored};
+use crate::shared::output::{plain, refuse_flag};
 use crate::shared::play;
 use crate::shared::status::Status;
 use happens_before::export::{self, Still, describe, key_instant, sequence_instant, still_in};
 use happens_before::picture::{self, sequence::Query};
 use happens_before::recorded::Recorded;
 use happens_before::run::{Run, seconds};
+use happens_before_test::shell_word;
 use std::path::Path;
 
 pub enum Subject {
@@ -32,10 +33,11 @@ impl Subject {
             (_, None) => Some(View::Sequence),
             (_, Some(view)) if view.is_sequence() => asked,
             _ => {
-                let name = path.display();
+                let name = path.display().to_string();
                 eprintln!(
                     "error: {name} is a recording, so --view must be sequence, sequence-words or \
-                     steps. To watch it: happens-before open {name}"
+                     steps. To watch it: happens-before open {}",
+                    shell_word(&name)
                 );
                 None
             }
@@ -66,11 +68,12 @@ impl Subject {
         }
     }
 
-    pub fn drawn(&self, view: View, arguments: &Arguments) -> String {
+    /// The view at the cursor. Prints an error if that fails.
+    pub fn drawn(&self, view: View, arguments: &Arguments) -> Result<String, Status> {
         let mut query = Query::default();
         query.find = arguments.find.clone().unwrap_or_default();
         let (still, size) = (still_of(view, arguments), arguments.size);
-        match (self, view) {
+        Ok(match (self, view) {
             (_, View::Steps) => text(&self.steps()),
             (Subject::Recording(it), View::SequenceWords) => {
                 text(&export::recorded_sequence_words(it, &query))
@@ -80,16 +83,14 @@ impl Subject {
             (Subject::Run(run), View::Sequence) => export::sequence(run, &query, &still, size),
             (Subject::Run(run), View::Words) => describe(run).join("\n\n") + "\n",
             (Subject::Run(run), View::Stage | View::Spacetime) => {
-                if matches!(view, View::Spacetime) && still.since_us >= Some(run.time_us()) {
-                    let instant = seconds(run.time_us());
-                    warn_ignored(
-                        "--since",
-                        &format!("it is not before the instant drawn, {instant}"),
-                    );
+                if still.since_us >= Some(run.time_us()) {
+                    let why =
+                        format!("it is not before the instant drawn, {}", seconds(run.time_us()));
+                    return Err(refuse_flag("--since", &why));
                 }
                 still_in(run, &still, size)
             }
-        }
+        })
     }
 
     /// The table of steps, and then the violation.

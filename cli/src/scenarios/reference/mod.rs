@@ -8,11 +8,12 @@ mod language;
 mod protocol;
 mod table;
 
+use crate::shared::arguments::path_to_write;
 use crate::shared::file::Limit;
 use crate::shared::input;
-use crate::shared::output::{out, out_line, print_json, warn_ignored};
+use crate::shared::output::{out, out_line, print_json, refuse_flag};
+use crate::shared::saving::Output;
 use crate::shared::status::Status;
-use happens_before::declare::Declaration;
 use happens_before::language::resolve_protocol;
 use happens_before_maelstrom::DECLARATIONS;
 use std::path::{Path, PathBuf};
@@ -31,7 +32,8 @@ pub struct Arguments {
     #[arg(long, requires = "update")]
     check: bool,
     /// Write one Markdown page per protocol into this folder, with its scenarios as fenced blocks.
-    #[arg(long, value_name = "FOLDER", conflicts_with = "update")]
+    /// It replaces only its own pages, and none that you have edited.
+    #[arg(long, value_name = "FOLDER", value_parser = path_to_write(), conflicts_with = "update")]
     pages: Option<PathBuf>,
     /// List the protocols.
     #[arg(long, conflicts_with_all = ["protocol", "update", "pages", "json"])]
@@ -45,7 +47,7 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> Status {
     // Clap does not enforce `requires` when the required argument conflicts with a given one.
     if arguments.check && arguments.update.is_empty() {
-        warn_ignored("--check", "it applies only to --update");
+        return refuse_flag("--check", "it applies only to --update");
     }
     if let Some(folder) = &arguments.pages {
         return pages(folder);
@@ -101,27 +103,11 @@ fn update(file: &Path, check: bool) -> Status {
     input::rewrite(&source, &fresh)
 }
 
-fn written(file: &Path, text: &str) -> Status {
-    match std::fs::write(file, text) {
-        Ok(()) => Status::Done,
-        Err(error) => {
-            eprintln!("error: cannot write {}: {error}", file.display());
-            Status::Unreadable
-        }
-    }
-}
-
 /// Writes a page for each protocol, such as `raft.md`, and an `index.md` that lists them.
 fn pages(folder: &Path) -> Status {
-    if let Err(error) = std::fs::create_dir_all(folder) {
-        eprintln!("error: cannot write {}: {error}", folder.display());
-        return Status::Unreadable;
-    }
-    let page = |declaration: &&'static Declaration| {
-        let file = folder.join(format!("{}.md", declaration.name));
-        written(&file, &protocol::page(declaration, true))
-    };
-    let index = written(&folder.join("index.md"), &about::index());
     let built_in = DECLARATIONS.iter().filter(|it| !it.has_guests());
-    built_in.map(page).max().unwrap_or(Status::Done).max(index)
+    let pages = built_in.map(|it| (it.name, protocol::page(it, true)));
+    let files = pages.chain([("index", about::index())]);
+    let files = Vec::from_iter(files.map(|(name, page)| (folder.join(format!("{name}.md")), page)));
+    Output::Page.save(&files, &[] as &[&Path]).err().unwrap_or(Status::Done)
 }

@@ -5,10 +5,11 @@ mod report;
 mod story;
 mod verdicts;
 
-use crate::shared::file::{is_same, is_standard, warn_if_standard};
+use crate::shared::arguments::path_to_write;
 use crate::shared::input;
-use crate::shared::output::{out, out_line, plain, print_json, steps_under, warn_ignored};
+use crate::shared::output::{out, out_line, plain, print_json, refuse_flag, steps_under};
 use crate::shared::play::{self, limit_vectors};
+use crate::shared::saving::Output;
 use crate::shared::status::{Judged, Status};
 use happens_before::design::Period;
 use happens_before::recorded::record;
@@ -17,9 +18,8 @@ use happens_before::stamps::{StampKind, Stamps};
 use happens_before_maelstrom::Blame;
 use moments::moments;
 use report::Report;
-use std::fs::File;
-use std::io::{BufWriter, Write};
-use std::path::{Path, PathBuf};
+use std::io::Write;
+use std::path::PathBuf;
 use story::story;
 
 /// The warning about a caption that an edit has outdated. It matters only to the caption's author,
@@ -38,7 +38,7 @@ pub struct Arguments {
     #[arg(long)]
     json: bool,
     /// Also write a recording that the playground can play (see docs/reference/recordings.md).
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", value_parser = path_to_write())]
     trace: Option<PathBuf>,
     /// Instead of the summary, print every event of every process with its timestamp: lamport,
     /// vector (entries in node order) or hlc.
@@ -52,18 +52,8 @@ fn kind_of(word: &str) -> Result<StampKind, String> {
 
 /// Plays a scenario and prints its report.
 pub fn run(arguments: &Arguments) -> Judged {
-    if let Some(path) = &arguments.trace {
-        if !is_standard(&arguments.file) && is_same(path, &arguments.file) {
-            eprintln!(
-                "error: --trace needs a file other than the scenario. To print a recording, use \
-                 `export --as json`."
-            );
-            return Err(Status::Unreadable);
-        }
-        warn_if_standard("--trace", path);
-    }
     if arguments.json && arguments.stamps.is_some() {
-        warn_ignored("--stamps", "the JSON report has no timestamps");
+        return Err(refuse_flag("--stamps", "the JSON report has no timestamps"));
     }
     let mut run = input::load(&arguments.file)?;
     let mut report = report::finish(&mut run);
@@ -78,11 +68,8 @@ pub fn run(arguments: &Arguments) -> Judged {
         report.why =
             run.diagnose_design(Period::Run).map(|it| format!("{} {}", it.sentence, it.evidence));
     }
-    if let Some(path) = &arguments.trace
-        && let Err(error) = save_trace(&mut run, path)
-    {
-        eprintln!("error: cannot write {}: {error}", path.display());
-        return Err(Status::Unreadable);
+    if let Some(path) = &arguments.trace {
+        Output::Recording.stream(path, &[&arguments.file], |out| write_trace(&mut run, out))?;
     }
     if arguments.json {
         report.story = moments(&run);
@@ -99,12 +86,8 @@ pub fn run(arguments: &Arguments) -> Judged {
     Ok(claims)
 }
 
-/// Writes a recording of the run up to its cursor. Creates the file's folder if necessary.
-fn save_trace(run: &mut Run, path: &Path) -> std::io::Result<()> {
-    if let Some(folder) = path.parent() {
-        std::fs::create_dir_all(folder)?;
-    }
-    let mut out = BufWriter::new(File::create(path)?);
+/// Writes a recording of the run up to its cursor.
+fn write_trace(run: &mut Run, mut out: impl Write) -> std::io::Result<()> {
     let mut outcome = Ok(());
     record(run, run.time_us(), None, &mut |line| {
         if outcome.is_ok() {
@@ -113,7 +96,7 @@ fn save_trace(run: &mut Run, path: &Path) -> std::io::Result<()> {
                 .and_then(|()| out.write_all(b"\n"));
         }
     });
-    outcome.and_then(|()| out.flush())
+    outcome
 }
 
 /// Prints every event of every process with its time, its logical timestamp and a description.

@@ -5,17 +5,17 @@ mod measure;
 mod text;
 mod trace;
 
-use crate::shared::arguments::{threads, time_of};
+use crate::shared::arguments::{path_to_write, thread_count, threads, time_of};
 use crate::shared::errors;
-use crate::shared::file::{is_same, is_standard, warn_if_standard};
+use crate::shared::file::is_standard;
 use crate::shared::input;
 use crate::shared::output::{out, print_json};
+use crate::shared::saving::Output;
 use crate::shared::status::{Judged, Status, judged};
 use happens_before::design::answers::{Inquiry, Report, Source};
 use happens_before::language::Span;
 use happens_before::measure::SAMPLE_US;
 use happens_before::run::Run;
-use std::io;
 use std::path::{Path, PathBuf};
 
 const FILE_NAME_BYTES_MAX: usize = 120;
@@ -81,11 +81,12 @@ pub struct Explain {
 /// The options of every question.
 #[derive(clap::Args, Clone, Default)]
 pub struct Options {
-    /// Write each row's run into this folder as a scenario.
-    #[arg(long, value_name = "FOLDER")]
+    /// Write each row's run into this folder as a scenario. No scenario that you have edited is
+    /// replaced.
+    #[arg(long, value_name = "FOLDER", value_parser = path_to_write())]
     scenarios: Option<PathBuf>,
     /// The number of threads [default: all cores]
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = thread_count)]
     threads: Option<usize>,
     /// Print the result as JSON.
     #[arg(long)]
@@ -173,19 +174,17 @@ fn read(file: &Path) -> Result<Source, Status> {
 }
 
 fn answer(mut inquiry: Inquiry, options: &Options, inputs: &[&Path]) -> Judged {
-    let cannot_write = |folder: &Path, error: io::Error| {
+    // An answer can take long, so a folder that cannot be made is reported first.
+    if let Some(folder) = &options.scenarios
+        && let Err(error) = std::fs::create_dir_all(folder)
+    {
         eprintln!("error: cannot write to {}: {error}", folder.display());
-        Status::Unreadable
-    };
-    if let Some(folder) = &options.scenarios {
-        warn_if_standard("--scenarios", folder);
-        std::fs::create_dir_all(folder).map_err(|error| cannot_write(folder, error))?;
+        return Err(Status::Unreadable);
     }
     driver::play(&mut inquiry, threads(options.threads));
     let report = inquiry.report();
     let written = options.scenarios.as_ref().map_or(Ok(()), |folder| {
-        write_scenarios(&inquiry, &report, folder, inputs)
-            .map_err(|error| cannot_write(folder, error))
+        Output::Scenario.save(&scenarios(&inquiry, &report, folder), inputs)
     });
     if options.json {
         print_json(&report);
@@ -195,30 +194,20 @@ fn answer(mut inquiry: Inquiry, options: &Options, inputs: &[&Path]) -> Judged {
     written.map(|()| report.claims)
 }
 
-/// Writes a file such as `4-crash-cache.hb` for each row that has a run, and for each remedy.
-fn write_scenarios(
-    inquiry: &Inquiry,
-    report: &Report,
-    folder: &Path,
-    inputs: &[&Path],
-) -> io::Result<()> {
+/// A file such as `4-crash-cache.hb` for each row that has a run, and for each remedy.
+fn scenarios(inquiry: &Inquiry, report: &Report, folder: &Path) -> Vec<(PathBuf, String)> {
     let rows = report.tables.iter().flat_map(|table| &table.rows).filter_map(|row| row.run);
     let runs = rows.filter_map(|run| inquiry.job(run).map(|job| (run, job.name, job.scenario)));
     let remedies = (1..).zip(report.remedies.iter().chain(&report.unconfirmed));
     let remedies =
         remedies.map(|(rank, it)| (rank, format!("remedy {}", it.title), it.scenario.clone()));
-    for (run, name, scenario) in runs.chain(remedies) {
+    let file = |(run, name, scenario): (_, String, String)| {
         let name = name.trim_end_matches(".hb").replace(|it: char| !it.is_alphanumeric(), "-");
         let name = &name[..name.floor_char_boundary(FILE_NAME_BYTES_MAX)];
         let number = format!("{run}-");
         let path = folder.join(format!("{number}{}.hb", name.trim_start_matches(&number)));
-        if inputs.iter().any(|input| is_same(input, &path)) {
-            return Err(io::Error::other(format!(
-                "{} is an input of this command",
-                path.display()
-            )));
-        }
-        std::fs::write(path, scenario)?;
-    }
-    Ok(())
+        // The last line may lack its line break, and another one follows.
+        (path, scenario.trim_suffix('\n').to_string() + "\n")
+    };
+    runs.chain(remedies).map(file).collect()
 }

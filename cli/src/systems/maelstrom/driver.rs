@@ -208,7 +208,7 @@ impl<'a> Driver<'a> {
                 self.live.failed(node, &format!("could not be restarted: {error}"), now_us);
             }
             Err(error) => {
-                let bin = &self.flags.bin;
+                let bin = self.flags.bin();
                 let why = why_not_started(bin, &error);
                 return Err(format!("cannot start {}: {why}.", bin.display()));
             }

@@ -1,26 +1,32 @@
 //! Maelstrom's command line, and the tests that it describes.
 
-use super::levels::{self, Levels};
+use super::levels::{self, Level};
 use super::values::{self, Concurrency, Nemeses, Preset, Rate, Seed};
 use crate::shared::file::{Limit, TextFile};
-use clap::value_parser;
-use happens_before_maelstrom::{Distribution, Options, Targets, Topology, Workload};
+use crate::shared::output::cannot_apply;
+use clap::{ArgAction, value_parser};
+use happens_before_maelstrom::{Distribution, Nemesis, Options, Targets, Topology, Workload};
 use std::ffi::OsString;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 const NODES_MAX: u16 = 50;
 const CLIENTS_MAX: u16 = 1_000;
+/// The hyphen, and what a web page or a word processor may make of it.
+const DASHES: [char; 12] = ['-', '\u{ad}', '‐', '‑', '‒', '–', '—', '―', '−', '﹘', '﹣', '－'];
 
 /// The program, and how to run it.
 #[derive(clap::Args)]
 pub struct Flags {
-    /// The program that runs one node. A WASI module, such as node.wasm, runs in virtual time, and so
-    /// does a .js file without a #! line.
-    #[arg(long, value_name = "FILE")]
-    pub bin: PathBuf,
-    /// Arguments for the program. Put -- before them if one begins with a hyphen.
-    #[arg(value_name = "ARGUMENT")]
-    pub arguments: Vec<OsString>,
+    /// The program that runs one node, followed by its arguments. A WASI module, such as node.wasm,
+    /// runs in virtual time, and so does a .js file without a #! line.
+    #[arg(long = "bin", value_name = "FILE", required = true, num_args = 1.., action = ArgAction::Set)]
+    program: Vec<OsString>,
+    /// Words that follow neither the program nor `--`.
+    #[arg(hide = true)]
+    stray: Vec<OsString>,
+    /// More arguments for the program, which may begin with a hyphen.
+    #[arg(value_name = "ARGUMENT", last = true)]
+    last_arguments: Vec<OsString>,
     /// Run the tests of a Gossip Glomers challenge, such as 3d, or of a stage of the Raft lab,
     /// raft-1 to raft-5.
     #[arg(long, value_name = "NAME", value_parser = values::challenge, conflicts_with = "Test")]
@@ -54,27 +60,9 @@ pub struct Flags {
     pub log_net_recv: bool,
     #[command(flatten)]
     test: Test,
-    #[command(flatten)]
-    ignored: Ignored,
-}
-
-/// Flags that Maelstrom inherits from Jepsen, and that mean nothing here.
-#[derive(clap::Args)]
-struct Ignored {
-    #[arg(long, hide = true)]
-    no_ssh: bool,
-    #[arg(long, hide = true)]
-    username: Option<OsString>,
-    #[arg(long, hide = true)]
-    password: Option<OsString>,
-    #[arg(long, hide = true)]
-    ssh_private_key: Option<OsString>,
-    #[arg(long, hide = true)]
-    strict_host_key_checking: bool,
-    #[arg(long, hide = true)]
-    leave_db_running: bool,
-    #[arg(long, hide = true)]
-    logging_json: bool,
+    /// Maelstrom inherits this from Jepsen. No test here uses SSH.
+    #[arg(long = "no-ssh", hide = true)]
+    _no_ssh: bool,
 }
 
 /// The flags that a challenge decides.
@@ -114,11 +102,11 @@ struct Test {
     latency_dist: Distribution,
     /// Faults to inject, separated by commas: partition, kill, pause and, in virtual time, crash and
     /// disk.
-    #[arg(long, value_name = "FAULTS", value_parser = values::nemeses)]
-    nemesis: Option<Nemeses>,
-    /// The mean time between a fault and its repair, and until the next fault.
-    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = values::seconds)]
-    nemesis_interval: u64,
+    #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = values::nemesis)]
+    nemesis: Vec<&'static str>,
+    /// The mean time between a fault and its repair, and until the next fault [default: 10]
+    #[arg(long, value_name = "SECONDS", value_parser = values::seconds)]
+    nemesis_interval: Option<u64>,
     /// The neighbours suggested for broadcast: grid, line, total, tree, tree2, tree3 or tree4
     /// [default: grid]
     #[arg(long, value_name = "NAME", value_parser = values::topology)]
@@ -128,8 +116,8 @@ struct Test {
     availability: Option<u64>,
     /// The isolation levels that transactions must provide, separated by commas. Elle's names are
     /// accepted [default: strict-serializable]
-    #[arg(long, value_name = "LEVELS", value_parser = levels::parse)]
-    consistency_models: Option<Levels>,
+    #[arg(long, value_name = "LEVELS", value_delimiter = ',', value_parser = levels::parse)]
+    consistency_models: Vec<Level>,
     /// Keys in use at one time, for kafka and transactions [default: 10]
     #[arg(long, value_name = "COUNT", value_parser = value_parser!(u64).range(1..=1_000))]
     key_count: Option<u64>,
@@ -142,8 +130,19 @@ struct Test {
 }
 
 impl Flags {
+    pub fn bin(&self) -> &Path {
+        self.program[0].as_ref()
+    }
+
+    pub fn arguments(&self) -> impl Iterator<Item = &OsString> {
+        self.program[1..].iter().chain(&self.last_arguments)
+    }
+
     /// The tests, without their seeds, and the nodes' names if the flags give them.
-    pub fn tests(&self) -> Result<(Vec<Options<'_>>, Vec<String>), String> {
+    pub fn tests<'a>(
+        &self,
+        nemeses: &'a [Nemesis],
+    ) -> Result<(Vec<Options<'a>>, Vec<String>), String> {
         if let Some(Preset::Challenge(challenge)) = self.challenge {
             return Ok((challenge.tests.to_vec(), Vec::new()));
         }
@@ -167,8 +166,8 @@ impl Flags {
             rate: test.rate.map_or(usual.rate, |it| it.requests),
             latency_us: test.latency.unwrap_or(usual.latency_us),
             distribution: test.latency_dist,
-            nemeses: test.nemesis.as_ref().map_or(&[], |nemeses| &nemeses.drawn),
-            nemesis_interval_us: test.nemesis_interval,
+            nemeses,
+            nemesis_interval_us: test.nemesis_interval.unwrap_or(usual.nemesis_interval_us),
             topology: test.topology.unwrap_or(usual.topology),
             consistency: usual.consistency,
             key_count: test.key_count.unwrap_or(usual.key_count),
@@ -177,12 +176,10 @@ impl Flags {
             targets: Targets { availability_ppm: test.availability.unwrap_or(0), ..usual.targets },
             seed: usual.seed,
         };
-        let tests = match test.consistency_models.as_ref().filter(|_| test.has_transactions()) {
-            Some(levels) => {
-                levels.strongest.iter().map(|it| Options { consistency: it, ..options }).collect()
-            }
-            None => vec![options],
-        };
+        let levels = levels::combine(&test.consistency_models).strongest;
+        let levels = if levels.is_empty() { vec![usual.consistency] } else { levels };
+        let tests =
+            levels.into_iter().map(|consistency| Options { consistency, ..options }).collect();
         Ok((tests, names))
     }
 
@@ -208,65 +205,82 @@ impl Flags {
     }
 
     pub fn nemeses(&self) -> Nemeses {
-        self.test.nemesis.clone().unwrap_or_default()
+        Nemeses::of(&self.test.nemesis)
     }
 
-    /// What the command line probably does not mean.
-    pub fn warnings(&self, is_simulated: bool) -> Vec<String> {
-        let words = self.arguments.iter().map(|word| word.to_string_lossy());
-        let dashed = words.filter(|word| word.starts_with(['–', '—', '−'])).map(|word| {
-            let flag = word.trim_start_matches(['–', '—', '−', '-']);
-            format!(
-                "{word} begins with a typographic dash, so it is passed to your program as an \
-                 argument. Write --{flag} if you mean the flag."
-            )
-        });
+    /// The consistency models that are asked for, but can be checked only in part.
+    pub fn approximated(&self) -> Vec<String> {
+        levels::combine(&self.test.consistency_models).approximated
+    }
+
+    /// Refuses a word that is probably not meant for the program, because the test would then lack
+    /// what that word asks for.
+    pub fn check_words(&self) -> Result<(), String> {
+        for word in self.program[1..].iter().chain(&self.stray).map(|it| it.to_string_lossy()) {
+            let (signs, name) = word.split_at(word.find(char::is_alphabetic).unwrap_or(0));
+            if signs.contains(DASHES)
+                && !signs.contains(|it: char| it.is_numeric() || "./\\".contains(it))
+            {
+                return Err(format!(
+                    "“{word}” is not a flag, because it does not begin with plain hyphens. Type \
+                     --{name} again, or put it after -- if it is an argument for your program."
+                ));
+            }
+        }
+        self.stray.first().map_or(Ok(()), |word| {
+            Err(format!(
+                "“{}” belongs to no flag. Separate a flag's values with commas, and put your \
+                 program's arguments right after it, or after --.",
+                word.display()
+            ))
+        })
+    }
+
+    /// Refuses a flag that the test with these options would not honour.
+    pub fn check_effect(
+        &self,
+        options: &Options,
+        is_simulated: bool,
+        can_vary: bool,
+    ) -> Result<(), String> {
         let (test, workload) = (&self.test, self.test.workload);
         let has_txns = test.has_transactions();
         let has_keys = has_txns || workload == Workload::Kafka;
-        let unused = [
-            ("topology", test.topology.is_some() && workload != Workload::Broadcast),
-            ("consistency-models", test.consistency_models.is_some() && !has_txns),
-            ("max-txn-length", test.max_txn_length.is_some() && !has_txns),
-            ("key-count", test.key_count.is_some() && !has_keys),
-            ("max-writes-per-key", test.max_writes_per_key.is_some() && !has_keys),
-        ];
-        let unused = unused.into_iter().filter(|(_, is_unused)| *is_unused).map(|(flag, _)| {
-            format!("--{flag} has no effect on the workload {}.", workload.word())
-        });
-        let misplaced = [
-            ("node-timeout", self.node_timeout_us.is_some() && is_simulated),
-            ("variations", self.variations.is_some() && !is_simulated),
-            ("no-shrink", self.no_shrink && !is_simulated),
-        ];
-        let mode = if is_simulated { "in virtual time" } else { "on real processes" };
-        let misplaced = misplaced.into_iter().filter(|(_, is_misplaced)| *is_misplaced);
-        let unused =
-            unused.chain(misplaced.map(|(flag, _)| format!("--{flag} has no effect {mode}.")));
-        let levels = test.consistency_models.iter().filter(|_| has_txns);
-        let approximated = levels.flat_map(|levels| levels.warnings.clone());
-        dashed.chain(unused).chain(approximated).chain(self.ignored.warnings()).collect()
-    }
-}
-
-impl Ignored {
-    fn warnings(&self) -> impl Iterator<Item = String> {
-        let local = "the nodes run on this machine";
+        let unused = &*format!("it has no effect on the workload {}", workload.word());
+        let is_varied = self.variations > Some(0);
+        let has_spread = test.latency_dist != Distribution::Constant;
         let flags = [
-            ("no-ssh", self.no_ssh, local),
-            ("username", self.username.is_some(), local),
-            ("password", self.password.is_some(), local),
-            ("ssh-private-key", self.ssh_private_key.is_some(), local),
-            ("strict-host-key-checking", self.strict_host_key_checking, local),
-            ("leave-db-running", self.leave_db_running, "the nodes cannot outlive their network"),
+            (test.topology.is_some() && workload != Workload::Broadcast, "topology", unused),
+            (!test.consistency_models.is_empty() && !has_txns, "consistency-models", unused),
+            (test.max_txn_length.is_some() && !has_txns, "max-txn-length", unused),
+            (test.key_count.is_some() && !has_keys, "key-count", unused),
+            (test.max_writes_per_key.is_some() && !has_keys, "max-writes-per-key", unused),
             (
-                "logging-json",
-                self.logging_json,
-                "the log is always text; report.json has the verdicts",
+                test.nemesis_interval.is_some() && test.nemesis.is_empty(),
+                "nemesis-interval",
+                "there is no --nemesis",
             ),
+            (has_spread && options.latency_us == 0, "latency-dist", "--latency is 0"),
+            (
+                self.node_timeout_us.is_some() && is_simulated,
+                "node-timeout",
+                "it has no effect in virtual time",
+            ),
+            (is_varied && !is_simulated, "variations", "real processes have no varied runs"),
+            (is_varied && !can_vary, "variations", "this test has nothing to vary"),
         ];
-        let given = flags.into_iter().filter(|(_, is_given, _)| *is_given);
-        given.map(|(flag, _, why)| format!("--{flag} is ignored, because {why}."))
+        if let Some((_, flag, why)) = flags.into_iter().find(|it| it.0) {
+            return Err(cannot_apply(&format!("--{flag}"), why));
+        }
+        let Some(idle) = test.nemesis.iter().find(|it| !Nemeses::of(&[it]).are_injected(options))
+        else {
+            return Ok(());
+        };
+        let why = match *idle {
+            "partition" if options.nodes < 2 => "a partition needs at least two nodes",
+            _ => "--time-limit leaves no time for that fault",
+        };
+        Err(cannot_apply(&format!("--nemesis {idle}"), why))
     }
 }
 

@@ -60,13 +60,12 @@ const APPROXIMATED: [(&[&str], &[Model]); 5] = [
     ),
 ];
 
-/// The value of `--consistency-models`.
-#[derive(Clone, Debug, Default)]
+/// What `--consistency-models` asks for.
 pub struct Levels {
     /// The levels that no other one in the list implies. Each needs a test of its own.
     pub strongest: Vec<&'static str>,
-    /// One for each model that is checked only in part.
-    pub warnings: Vec<String>,
+    /// The models that are checked only in part, so that no test can pass.
+    pub approximated: Vec<String>,
 }
 
 /// The words of the scenario's parameter `consistency`.
@@ -87,43 +86,52 @@ fn implies(strong: Model, weak: Model) -> bool {
     strong.implies().iter().any(|next| *next == weak || implies(*next, weak))
 }
 
-pub fn parse(list: &str) -> Result<Levels, String> {
-    let (mut models, mut warnings) = (Vec::new(), Vec::new());
-    for name in list.split(',').map(str::trim) {
-        let mut exact = Model::ALL.into_iter().map(|it| (word(it), it)).chain(ALIASES);
-        if let Some((_, model)) = exact.find(|(known, _)| *known == name) {
-            models.push(model);
-        } else if let Some((_, weaker)) = APPROXIMATED.iter().find(|it| it.0.contains(&name)) {
-            let checked: Vec<&str> = weaker.iter().copied().map(word).collect();
-            let checked = checked.join(" and ");
-            warnings.push(format!(
-                "{name} cannot be checked in full, so the test checks only {checked}."
-            ));
-            models.extend(*weaker);
-        } else {
-            return Err(format!("expected one of {}", words().join(", ")));
-        }
+/// One name in `--consistency-models`.
+#[derive(Clone)]
+pub struct Level {
+    checked: Vec<Model>,
+    /// Its name, if what is checked is weaker.
+    approximated: Option<String>,
+}
+
+pub fn parse(name: &str) -> Result<Level, String> {
+    let name = name.trim();
+    let mut exact = Model::ALL.into_iter().map(|it| (word(it), it)).chain(ALIASES);
+    if let Some((_, model)) = exact.find(|(known, _)| *known == name) {
+        Ok(Level { checked: vec![model], approximated: None })
+    } else if let Some((_, weaker)) = APPROXIMATED.iter().find(|it| it.0.contains(&name)) {
+        Ok(Level { checked: weaker.to_vec(), approximated: Some(name.to_string()) })
+    } else {
+        Err(format!("expected one of {}", words().join(", ")))
     }
+}
+
+pub fn combine(levels: &[Level]) -> Levels {
+    let mut models = Vec::from_iter(levels.iter().flat_map(|it| &it.checked).copied());
+    let approximated = levels.iter().filter_map(|it| it.approximated.clone()).collect();
     models.sort();
     models.dedup();
     let strongest = models.iter().filter(|weak| !models.iter().any(|it| implies(*it, **weak)));
-    Ok(Levels { strongest: strongest.copied().map(word).collect(), warnings })
+    Levels { strongest: strongest.copied().map(word).collect(), approximated }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::parse;
+    use super::{combine, parse};
 
     #[test]
     fn a_list_needs_a_test_for_each_level_that_no_other_implies() {
-        for (list, strongest, warnings) in [
+        for (list, strongest, approximated) in [
             ("read-uncommitted, PL-2", &["read-committed"][..], 0),
             ("strong-serializable,read-atomic", &["strict-serializable"], 0),
             ("snapshot-isolation,repeatable-read", &["repeatable-read", "snapshot-isolation"], 0),
             ("update-atomic", &["read-atomic", "cursor-stability"], 1),
         ] {
-            let levels = parse(list).expect(list);
-            assert_eq!((&levels.strongest[..], levels.warnings.len()), (strongest, warnings));
+            let levels = combine(&Vec::from_iter(list.split(',').map(|it| parse(it).expect(list))));
+            assert_eq!(
+                (&levels.strongest[..], levels.approximated.len()),
+                (strongest, approximated)
+            );
         }
         assert!(parse("serialisable").is_err_and(|why| why.contains("monotonic-atomic-view")));
     }

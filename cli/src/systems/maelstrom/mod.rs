@@ -65,30 +65,25 @@ pub fn run(command: &Command) -> Status {
     })
 }
 
-/// Runs the tests that the flags ask for, up to the first that does not pass.
+/// Runs the tests that the flags ask for, up to the first that does not pass. A test of a weaker
+/// model than was asked for cannot pass, but a later one may still find a violation.
 fn test_all(flags: &Flags) -> Result<Claims, String> {
-    let plan = Plan::new(flags)?;
-    for warning in flags.warnings(plan.program.is_some()) {
-        eprintln!("warning: {}", plain(&warning));
-    }
+    let nemeses = flags.nemeses();
+    let plan = Plan::new(flags, &nemeses)?;
     let (count, mut places, mut coverage) = (plan.count(), 0..plan.count(), Coverage::default());
     if let Some(program) = &plan.program {
         match program {
-            Program::Module(module) => guests::load_module(&flags.bin, module.arguments.clone())?,
-            Program::JavaScript(_) => {
-                guests::load_javascript()?;
-                if !flags.arguments.is_empty() {
-                    eprintln!("warning: JavaScript in virtual time gets no arguments.");
-                }
-            }
+            Program::Module(module) => guests::load_module(flags.bin(), module.arguments.clone())?,
+            Program::JavaScript(_) => guests::load_javascript()?,
         }
         let Swept { place, plain, varied, coverage: of_others } = simulation::sweep(&plan);
         (places, coverage) = (place..place + 1, of_others);
         let seed = plan.test(0).number;
-        if let Some(plain) = plain.sentence("test") {
+        let outcome = if flags.approximated().is_empty() { "passed" } else { "found no violation" };
+        if let Some(plain) = plain.sentence("test", outcome) {
             out_line!("From seed {seed} on, {plain}, besides the one below.");
         }
-        if let Some(varied) = varied.sentence("varied run") {
+        if let Some(varied) = varied.sentence("varied run", outcome) {
             out_line!("{varied}.");
         }
     }
@@ -101,7 +96,7 @@ fn test_all(flags: &Flags) -> Result<Claims, String> {
         }
         let report = test(flags, &simulation::write_out(plan.test(place)))?;
         claims.merge(report.claims);
-        if claims.conclusion() != Conclusion::Holds {
+        if claims.conclusion() != Conclusion::Holds && !report.is_only_approximate {
             return Ok(claims);
         }
         coverage.merge(&report.coverage);
@@ -125,14 +120,15 @@ fn test(flags: &Flags, test: &Test) -> Result<Report, String> {
     live.traffic.logs_receipts = flags.log_net_recv;
     let store = Store::create(options.workload.word())?;
     let heading = report::heading(test);
-    note(&format!("Testing {}: {heading}.", flags.bin.display()));
+    note(&format!("Testing {}: {heading}.", flags.bin().display()));
     let ended = match is_simulated {
         true => simulation::run(live, flags, test, &store),
         false => Driver::new(live, flags, test, &store).run(),
     };
     let ended = ended.inspect_err(|_| store.discard())?;
 
-    let report = Report::of(&ended, test);
+    let mut report = Report::of(&ended, test);
+    report.approximate(&flags.approximated(), options.consistency);
     let violated = ended.live.world().violations().first().map(|it| usize::from(it.check));
     let results = results::text(&report, &ended.live, options.workload);
     let mut text =

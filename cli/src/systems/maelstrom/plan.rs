@@ -2,7 +2,7 @@
 
 use super::faults::{self, Fault};
 use super::flags::Flags;
-use super::values::Preset;
+use super::values::{Nemeses, Preset};
 use super::varied;
 use crate::shared::file::{Limit, TextFile};
 use happens_before::explore::vary::{RunNumber, Scope};
@@ -61,14 +61,22 @@ pub struct Test<'a> {
 }
 
 impl<'a> Plan<'a> {
-    pub fn new(flags: &'a Flags) -> Result<Plan<'a>, String> {
-        let (round, names) = flags.tests()?;
-        let program = match is_module(&flags.bin) {
+    pub fn new(flags: &'a Flags, nemeses: &'a Nemeses) -> Result<Plan<'a>, String> {
+        flags.check_words()?;
+        let (round, names) = flags.tests(&nemeses.drawn)?;
+        let program = match is_module(flags.bin()) {
             true => Some(Program::Module(module_line(flags)?)),
-            false => script(&flags.bin)?.map(Program::JavaScript),
+            false => script(flags.bin())?.map(Program::JavaScript),
         };
         if program.is_none() {
-            flags.nemeses().check_for_processes()?;
+            nemeses.check_for_processes()?;
+        }
+        if let (Some(Program::JavaScript(_)), Some(word)) = (&program, flags.arguments().next()) {
+            return Err(format!(
+                "“{}” cannot be passed to your program, because JavaScript in virtual time gets no \
+                 arguments.",
+                word.display()
+            ));
         }
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         let stage = match flags.challenge {
@@ -85,6 +93,8 @@ impl<'a> Plan<'a> {
             Some(stage) => stage.variations() > 0,
             None => round.iter().any(|it| varied::is_possible(flags, it)),
         };
+        let first = Options { seed: first_seed, ..round[0] };
+        flags.check_effect(&first, program.is_some(), can_vary)?;
         let usual = stage.map_or(VARIATIONS, Stage::variations);
         let variations = match flags.seed.and_then(|it| it.only) {
             Some(1..) if program.is_none() => {
@@ -126,11 +136,10 @@ impl<'a> Plan<'a> {
                 format!("This was only a part of {name}, which is judged on {seeds} seeds.")
             }
             Preset::Stage(stage)
-                if self.program.is_some()
-                    && self.varied_count() < self.count() * u64::from(stage.variations()) =>
+                if self.varied_count() < self.count() * u64::from(stage.variations()) =>
             {
                 format!(
-                    "This was only a part of {}, which is also judged on varied runs.",
+                    "This was only a part of {}, which is also judged on varied runs in virtual time.",
                     stage.name
                 )
             }
@@ -254,6 +263,6 @@ fn module_line(flags: &Flags) -> Result<ModuleLine, String> {
             format!("{word:?} cannot be written in a scenario; use only printable characters")
         })
     };
-    let arguments = flags.arguments.iter().map(|it| word(it)).collect::<Result<_, _>>()?;
-    Ok(ModuleLine::new(word(flags.bin.as_os_str())?, arguments))
+    let arguments = flags.arguments().map(|it| word(it)).collect::<Result<_, _>>()?;
+    Ok(ModuleLine::new(word(flags.bin().as_os_str())?, arguments))
 }

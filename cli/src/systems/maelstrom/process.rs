@@ -6,6 +6,7 @@ use super::pipes::{Input, LINE_MAX, Output};
 use crate::shared::output::note;
 use happens_before::diagram::duration_text;
 use happens_before_maelstrom::Live;
+use happens_before_test::shell_word;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
@@ -77,14 +78,14 @@ impl Process {
         let ((stdout, stdout_end), (stderr, stderr_end)) = (io::pipe()?, io::pipe()?);
         let (stdout, stderr) = (Output::read(stdout, None)?, Output::read(stderr, Some(log))?);
         // A file in the current folder comes before a program of that name on the PATH.
-        let local = Path::new(".").join(&flags.bin);
+        let local = Path::new(".").join(flags.bin());
         let from_folder = |word: &Path| match std::path::absolute(word) {
             Ok(path) if folder.is_some() && path.exists() => path,
             _ => word.to_path_buf(),
         };
-        let program = if local.is_file() { from_folder(&local) } else { flags.bin.clone() };
+        let program = if local.is_file() { from_folder(&local) } else { flags.bin().into() };
         let mut command = Command::new(program);
-        command.args(flags.arguments.iter().map(|word| from_folder(word.as_ref())));
+        command.args(flags.arguments().map(|word| from_folder(word.as_ref())));
         if let Some(folder) = folder {
             std::fs::create_dir_all(folder)?;
             command.current_dir(folder);
@@ -274,7 +275,9 @@ pub fn why_not_started(bin: &Path, error: &io::Error) -> String {
     let _ = File::open(bin).and_then(|file| file.take(256).read_to_end(&mut start));
     let first_line = start.split(|byte| *byte == b'\n').next().unwrap_or_default();
     let is_text = !start.is_empty() && !start.contains(&0);
-    let with_interpreter = format!("name its interpreter, as in --bin python3 {}", bin.display());
+    let name = bin.to_string_lossy();
+    let with_interpreter =
+        format!("name its interpreter, as in --bin python3 {}", shell_word(&name));
     match error.kind() {
         _ if bin.is_dir() => "it is a folder".to_string(),
         _ if is_text && cfg!(windows) => format!("it is a script, so {with_interpreter}"),
@@ -288,10 +291,10 @@ pub fn why_not_started(bin: &Path, error: &io::Error) -> String {
         ErrorKind::NotFound if bin.is_file() => {
             "the interpreter that its first line names does not exist".to_string()
         }
-        ErrorKind::NotFound if bin.to_string_lossy().contains(' ') => format!(
+        ErrorKind::NotFound if name.contains(' ') => format!(
             "there is no such file. If these are a program and its arguments, leave out the quotes: \
              --bin {}",
-            bin.display()
+            Vec::from_iter(name.split_whitespace().map(shell_word)).join(" ")
         ),
         ErrorKind::NotFound => "there is no such file".to_string(),
         ErrorKind::PermissionDenied if bin.extension().is_some_and(|it| it == "js") => {

@@ -16,6 +16,8 @@ use serde_json::{Value, json};
 
 /// The index of the check that a node fails by exiting, hanging or printing something wrong.
 const BEHAVIOUR: u8 = 0;
+/// The index of the check of the workload's results.
+const RESULTS: usize = 1;
 
 /// How many kinds of error the report lists.
 const ERRORS_MAX: usize = 4;
@@ -43,6 +45,8 @@ pub struct Report {
     pub coverage: Coverage,
     /// What a pass of its challenge does not show.
     pub caveats: Vec<String>,
+    /// Whether it would pass, had it not checked a weaker model than was asked for.
+    pub is_only_approximate: bool,
     nodes_never_met: bool,
     figures: Vec<(&'static str, String)>,
     warnings: Vec<String>,
@@ -122,7 +126,35 @@ impl Report {
             warnings.push(format!("this run does not pass its stage, because {why}."));
         }
         let caveats = maelstrom::caveats(world);
-        Report { claims, verdicts, summary, coverage, caveats, nodes_never_met, figures, warnings }
+        Report {
+            claims,
+            verdicts,
+            summary,
+            coverage,
+            caveats,
+            is_only_approximate: false,
+            nodes_never_met,
+            figures,
+            warnings,
+        }
+    }
+
+    /// Withdraws a pass if the level `checked` stood in for these models.
+    pub fn approximate(&mut self, models: &[String], checked: &str) {
+        let results = &mut self.verdicts[RESULTS];
+        if models.is_empty() {
+            return;
+        }
+        let why = format!(
+            "no violation of {checked} was found, but {} cannot be checked in full",
+            models.join(" and ")
+        );
+        self.is_only_approximate = self.claims.conclusion() == Conclusion::Holds;
+        self.claims.doubt(&why);
+        if results.status == VerdictStatus::Holds {
+            (results.status, results.brief, results.detail) =
+                (VerdictStatus::Unknown, why.clone(), why);
+        }
     }
 
     /// The report for the page, and for scripts.

@@ -5,6 +5,7 @@ use super::flags::Flags;
 use super::plan::{Plan, Test};
 use super::report::Report;
 use super::store::{SCENARIO, SHRUNK, Store};
+use crate::shared::file;
 use crate::shared::output::{counted, note, plain, steps_under};
 use crate::shared::recording::{self, SHRUNK_RECORDING};
 use crate::shared::shrink::shrink;
@@ -115,8 +116,8 @@ pub struct Counts {
 
 impl Counts {
     /// Such as "3 tests passed". None if there were none.
-    pub fn sentence(self, noun: &str) -> Option<String> {
-        let passed = format!("{} passed", counted(self.passed, noun));
+    pub fn sentence(self, noun: &str, outcome: &str) -> Option<String> {
+        let passed = format!("{} {outcome}", counted(self.passed, noun));
         match (self.passed, self.unknown) {
             (0, 0) => None,
             (_, 0) => Some(passed),
@@ -217,9 +218,9 @@ pub fn keep_shrunk(test: &Test, check: &str, steps: &str, store: &Store) -> Resu
     let Ended { live, .. } =
         play_quietly(&scenario, &[]).ok_or("the shrunk scenario cannot be played")?;
     let violation = live.world().violations().first().map(|it| plain(&it.statement));
-    let steps = File::create(file.with_file_name(SHRUNK_RECORDING))
-        .and_then(|file| recording::of_test(live, BufWriter::new(file)))
-        .map_err(|error| store.cannot_write(&error))?;
+    let steps =
+        file::replace(&file.with_file_name(SHRUNK_RECORDING), |out| recording::of_test(live, out))
+            .map_err(|error| store.cannot_write(&error))?;
     let (code, lines): (Vec<&str>, Vec<&str>) = scenario.lines().partition(|it| is_code(it));
     let indented: String = lines.iter().map(|line| format!("    {}\n", plain(line))).collect();
     let steps = steps_under("How it happened there", &steps);

@@ -5,11 +5,12 @@ use super::plan::Test;
 use super::plots::Plots;
 use super::report::Report;
 use super::{edn, faults};
+use crate::shared::file::replace;
 use crate::shared::recording::{self, RECORDING};
 use happens_before::run::seconds;
 use happens_before_maelstrom::{Live, Workload, operations};
 use std::fs::{self, File};
-use std::io::{self, BufWriter, ErrorKind, Read, Seek, SeekFrom, Write};
+use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
@@ -144,12 +145,14 @@ impl Store {
             (LATENCY_PLOT, plots.latency()),
             (RATE_PLOT, plots.rate()),
         ];
-        let steps = files
-            .into_iter()
-            .try_for_each(|(name, text)| fs::write(self.folder.join(name), text))
-            .and_then(|()| self.write_history(test, &live))
-            .and_then(|()| File::create(self.folder.join(RECORDING)))
-            .and_then(|file| recording::of_test(live, BufWriter::new(file)))
+        for (name, text) in files {
+            self.save(name, &text)?;
+        }
+        let steps = self
+            .write_history(test, &live)
+            .and_then(|()| {
+                replace(&self.folder.join(RECORDING), |out| recording::of_test(live, out))
+            })
             .map_err(|error| self.cannot_write(&error))?;
         let folder = self.folder.display();
         text += &format!(
@@ -159,22 +162,23 @@ impl Store {
     }
 
     fn write_history(&self, test: &Test, live: &Live) -> io::Result<()> {
-        let create = |name| File::create(self.folder.join(name)).map(BufWriter::new);
-        let mut files = [create("history.edn")?, create("history.txt")?];
-        for (index, operation) in
-            edn::history(live.world(), &test.faults, live.time_us()).enumerate()
-        {
-            for (file, line) in files.iter_mut().zip(operation.texts(index)) {
-                writeln!(file, "{line}")?;
-            }
-        }
-        files.iter_mut().try_for_each(Write::flush)
+        let mut history = edn::history(live.world(), &test.faults, live.time_us()).enumerate();
+        replace(&self.folder.join("history.edn"), |maps| {
+            replace(&self.folder.join("history.txt"), |columns| {
+                history.try_for_each(|(index, operation)| {
+                    let [map, row] = operation.texts(index);
+                    writeln!(maps, "{map}").and_then(|()| writeln!(columns, "{row}"))
+                })
+            })
+        })
     }
 
-    /// Writes a further file, and returns its path.
+    /// Writes a file, and returns its path.
     pub fn save(&self, name: &str, text: &str) -> Result<PathBuf, String> {
         let file = self.folder.join(name);
-        fs::write(&file, text).map(|()| file).map_err(|error| self.cannot_write(&error))
+        replace(&file, |out| out.write_all(text.as_bytes()))
+            .map(|()| file)
+            .map_err(|error| self.cannot_write(&error))
     }
 
     /// Writes the log, in which `check` finds the isolation level, and makes this the latest test.
@@ -187,7 +191,7 @@ impl Store {
         };
         let log =
             format!("{level}The test as a scenario:\n\n{}\n{results}\n{report}", test.scenario);
-        fs::write(self.folder.join("jepsen.log"), log).map_err(|it| self.cannot_write(&it))?;
+        self.save("jepsen.log", &log)?;
         for place in self.folder.ancestors().skip(1).take(2) {
             link(place, "latest", &self.folder);
         }

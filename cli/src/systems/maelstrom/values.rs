@@ -55,7 +55,6 @@ pub fn distribution(word: &str) -> Result<Distribution, String> {
 }
 
 /// A list of faults, in which each occurs once.
-#[derive(Clone, Default)]
 pub struct Nemeses {
     /// The faults for the random schedule. A crash is scheduled as a kill, and converted later.
     pub drawn: Vec<Nemesis>,
@@ -64,29 +63,36 @@ pub struct Nemeses {
     pub has_disk_faults: bool,
 }
 
-pub fn nemeses(list: &str) -> Result<Nemeses, String> {
-    let mut nemeses = Nemeses::default();
-    for word in list.split(',').map(str::trim) {
-        let nemesis = match word {
-            "partition" => Nemesis::Partition,
-            "kill" | "crash" => Nemesis::Kill,
-            "pause" => Nemesis::Pause,
-            "disk" => {
-                nemeses.has_disk_faults = true;
-                continue;
-            }
-            _ => return Err(one_of(&["partition", "kill", "pause", "crash", "disk"])),
-        };
-        nemeses.has_kills |= word == "kill";
-        nemeses.has_crashes |= word == "crash";
-        if !nemeses.drawn.contains(&nemesis) {
-            nemeses.drawn.push(nemesis);
-        }
-    }
-    Ok(nemeses)
+/// The words of `--nemesis`.
+const NEMESES: [&str; 5] = ["partition", "kill", "pause", "crash", "disk"];
+
+pub fn nemesis(word: &str) -> Result<&'static str, String> {
+    NEMESES.into_iter().find(|it| *it == word.trim()).ok_or_else(|| one_of(&NEMESES))
 }
 
 impl Nemeses {
+    pub fn of(words: &[&str]) -> Nemeses {
+        let mut drawn = Vec::new();
+        for word in words {
+            let nemesis = match *word {
+                "partition" => Nemesis::Partition,
+                "kill" | "crash" => Nemesis::Kill,
+                "pause" => Nemesis::Pause,
+                _ => continue,
+            };
+            drawn.extend((!drawn.contains(&nemesis)).then_some(nemesis));
+        }
+        let [has_kills, has_crashes, has_disk_faults] =
+            ["kill", "crash", "disk"].map(|it| words.contains(&it));
+        Nemeses { drawn, has_kills, has_crashes, has_disk_faults }
+    }
+
+    /// Whether a test with these options has any of the faults.
+    pub fn are_injected(&self, options: &Options) -> bool {
+        let options = Options { nemeses: &self.drawn, ..*options };
+        self.complete(&options.scenario(), &options).contains("\nat ")
+    }
+
     /// Fails if one of them cannot be applied to a real process.
     pub fn check_for_processes(&self) -> Result<(), &'static str> {
         if self.has_crashes {
