@@ -41,7 +41,7 @@ pub struct Arguments {
     check: Option<String>,
     /// The number of threads for a random search, which does not affect the result [default: all
     /// cores]
-    #[arg(long, value_name = "NUMBER")]
+    #[arg(long, value_name = "NUMBER", value_parser = crate::shared::arguments::thread_count)]
     threads: Option<usize>,
     #[command(flatten)]
     bounds: exhaust::Limits,

@@ -48,7 +48,7 @@ pub struct Arguments {
     #[arg(long, value_name = "K/N", value_parser = shard)]
     shard: Option<Shard>,
     /// The number of threads [default: all cores]
-    #[arg(long, value_name = "NUMBER")]
+    #[arg(long, value_name = "NUMBER", value_parser = crate::shared::arguments::thread_count)]
     threads: Option<usize>,
     /// Save progress in this file, so that the same command can continue where it stopped.
     /// Concatenate the shard files to get the full result.
