@@ -16,15 +16,17 @@ afterAll(() => rmSync(FOLDER, { recursive: true }));
 /** An early, a middle and a late time. */
 const INSTANTS = { "430ms": 430_000, "1100ms": 1_100_000, "2700ms": 2_700_000 };
 
+/** Whether a scenario lasts until this time. The command refuses to draw a later one. */
+function lasts(text: string, time: number) {
+  const engine = new Engine(text);
+  const end = engine.end() ?? Infinity;
+  engine.free();
+  return time <= end;
+}
+
 describe.each(["stage", "spacetime"])("%s", (view) => {
   const scenarios = sample(CATALOGUE);
   const output = join(FOLDER, view);
-  const lasts = (text: string, time: number) => {
-    const engine = new Engine(text);
-    const end = engine.end() ?? Infinity;
-    engine.free();
-    return time <= end;
-  };
   for (const [word, time] of Object.entries(INSTANTS)) {
     const lasting = scenarios.filter(({ text }) => lasts(text, time));
     const files = lasting.map(({ name }) => SCENARIO_PATHS[name] ?? name);
