@@ -24,7 +24,7 @@ const LINES: [(&str, Conclusion); 28] = [
     ("never n1 term > 9", Holds),
     ("expect n1 state != follower", Holds),
     ("at 500ms pause n3 for 10ms", Holds),
-    ("when leader slow n2 by 1ms for 5ms", Holds),
+    ("when leader: slow n2 by 1ms for 5ms", Holds),
     ("expect answered 1 at 900ms", Holds),
     ("never n1 state primary", Unknown),
     ("never n1 state = Leader", Unknown),
@@ -36,7 +36,7 @@ const LINES: [(&str, Conclusion); 28] = [
     ("at 300ms restart n2", Unknown),
     ("at 300ms tell n2 remove n3", Unknown),
     ("at 300ms c1 put", Unknown),
-    ("when crash restart all", Unknown),
+    ("when crash: restart all", Unknown),
     ("expect leader within 100ms of kill", Unknown),
     ("expect no leader within 5s of leader", Unknown),
     ("chaos intensity=1 crash from 990ms", Unknown),
@@ -130,7 +130,7 @@ fn the_tools_agree_on_checks_that_are_not_promised_and_on_lines_without_a_subjec
 
 #[test]
 fn among_many_seeds_one_that_carries_out_a_line_is_enough() {
-    let text = "protocol raft\nnodes 3\nat 500ms crash leader\nwhen leader of n1 pause n2 for 1ms\nend 600ms\n";
+    let text = "protocol raft\nnodes 3\nat 500ms crash leader\nwhen leader of n1: pause n2 for 1ms\nend 600ms\n";
     let codes = Vec::from_iter(
         (0..8).map(|seed| call(&["run", "-"], &format!("{text}seed {seed}\n")).code),
     );
@@ -154,7 +154,7 @@ fn only_an_option_leaves_out_the_expectations() {
 fn the_harness_fails_a_line_that_none_of_its_runs_judges_or_carries_out() {
     let test =
         || Harness::<Raft>::new("lines").seeds(0..3).variations(0).lasting(Duration::from_secs(2));
-    for line in ["never n1 state primary", "at 9s crash n1", "when snapshot crash n1"] {
+    for line in ["never n1 state primary", "at 9s crash n1", "when snapshot: crash n1"] {
         assert_eq!(test().line(line).try_run().expect_err(line).check, line);
     }
     assert!(test().line("never n1 term > 1000").line("at 1ms pause n1 for 1ms").try_run().is_ok());

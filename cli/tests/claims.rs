@@ -51,12 +51,14 @@ enum Treats {
     Judges,
     /// It passes only if it names the claim.
     Names,
+    /// It cannot judge the claim, so it names it and does not pass.
+    Declines,
     /// It plays runs of its own, and names the lines that it leaves out of them.
     Replaces,
 }
 
 use Kind::{Always, Check, Expectation, Goal, Never};
-use Treats::{Judges, Names, Replaces};
+use Treats::{Declines, Judges, Names, Replaces};
 
 struct Judge {
     /// `FILE` stands for the scenario.
@@ -87,13 +89,17 @@ fn what_holds_with_any_seed(kind: Kind) -> Treats {
     if matches!(kind, Check | Always | Never) { Judges } else { Names }
 }
 
-const OF_SCENARIOS: [Judge; 12] = [
+const OF_SCENARIOS: [Judge; 13] = [
     of_any("run FILE", all_but_goals),
     of_any("test FILE", all_but_goals),
-    of_any("sweep FILE --seeds 1..2 --no-shrink", what_holds_with_any_seed),
-    of_any("sweep FILE --seeds 1..2 --no-shrink --expect", all_but_goals),
+    of_any("sweep FILE --seeds 1..2 --no-shrink --no-expect", what_holds_with_any_seed),
+    of_any("sweep FILE --seeds 1..2 --no-shrink", all_but_goals),
+    of_any("explore FILE --seeds 1..2 --no-expect", what_holds_with_any_seed),
     of_any("explore FILE --seeds 1..2", all_but_goals),
-    of_protocols("explore FILE --terms 1 --campaigns 1", |_| Names),
+    of_protocols("explore FILE --terms 1 --campaigns 1", |kind| match kind {
+        Check | Goal => Names,
+        _ => Declines,
+    }),
     of_protocols("compare FILE --protocols primary-backup", what_holds_with_any_seed),
     of_designs("design why FILE", all_but_goals),
     of_designs("design remedies FILE", all_but_goals),
@@ -191,22 +197,14 @@ fn mistake(judge: &Judge, case: &Case) -> Option<String> {
     let (code, output) = call(judge.words, &case.text());
     let is_named = output.to_lowercase().contains(&case.name.to_lowercase());
     let is_right = match ((judge.treats)(case.kind), case.truth) {
-        // A test is silent about a goal, which its solutions test, and fails a line that cannot be decided.
+        // A test is silent about a goal, which its solutions test.
         (Names, _) if judge.words.starts_with("test") => code == 0,
-        (Judges, Truth::Undecided) if judge.words.starts_with("test") => {
-            matches!(code, 1 | 2)
-        }
-        // An asynchronous primary does not promise the check, so a sweep only names it.
-        (Judges, Truth::False | Truth::Late)
-            if case.kind == Check && !case.is_design && judge.words.starts_with("sweep") =>
-        {
-            code == 0 && is_named
-        }
         (Judges, Truth::True) => code == 0,
         (Judges, Truth::False | Truth::Late) => code == 1,
         (Judges, Truth::Undecided) => code == 2,
         (Names, Truth::True) if case.kind == Check => code == 0,
         (Names, _) => code == 0 && is_named,
+        (Declines, _) => code == 2 && is_named,
         (Replaces, _) => code < 3 && is_named,
     };
     let Case { kind, truth, lines, .. } = case;
@@ -296,10 +294,10 @@ fn a_search_for_one_check_does_not_pass_unless_it_has_judged_that_check() {
 }
 
 #[test]
-fn a_line_with_nothing_to_examine_is_named_and_leaves_a_question_about_a_design_open() {
+fn a_line_with_nothing_to_examine_leaves_a_comparison_and_a_question_about_a_design_open() {
     let idle = "protocol raft\nalways linearizable\nend 1s\n";
     let (code, output) = call("compare FILE --protocols raft", idle);
-    assert!(code == 0 && output.contains("not judged: “always linearizable”"), "{output}");
+    assert!(code == 2 && output.contains("unknown: always linearizable"), "{output}");
     let no_sales = "protocol system\npart users users\npart app service\nrequest users buy -> app\n\
                     expect nothing is sold twice\nend 3s\n";
     let (code, output) = call("design why FILE", no_sales);

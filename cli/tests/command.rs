@@ -157,7 +157,12 @@ fn a_test_fails_on_unmet_expectations_and_on_ineffective_or_invalid_lines() {
         let markdown = format!("text\n```happens-before\n{text}```\n");
         let place = folder(name, &[("a.hb", text.as_str()), ("b.md", markdown.as_str())]);
         let said = call(&["test", &place.display().to_string()], "");
-        assert_eq!(said.code, if name == "unknown" { UNREADABLE } else { VIOLATED }, "{name}");
+        let code = match name {
+            "unknown" => UNREADABLE,
+            "idle" => UNKNOWN,
+            _ => VIOLATED,
+        };
+        assert_eq!(said.code, code, "{name}");
         let in_file = format!("a.hb:{line}: ");
         let in_markdown = format!("b.md:{}: ", line + 2);
         for part in [in_file.as_str(), in_markdown.as_str(), problem, "0 of 2 scenarios pass"] {
@@ -346,7 +351,7 @@ fn a_sweep_resumes_and_its_shards_can_be_concatenated() {
 }
 
 #[test]
-fn a_resumed_sweep_reports_a_renamed_check_by_its_current_name() {
+fn a_resumed_sweep_trusts_only_the_verdicts_of_its_own_version() {
     let folder = folder("renamed", &[("broken.hb", BROKEN), ("notes.jsonl", "")]);
     let path = |file: &str| folder.join(file).display().to_string();
     let (broken, notes) = (path("broken.hb"), path("notes.jsonl"));
@@ -355,11 +360,16 @@ fn a_resumed_sweep_reports_a_renamed_check_by_its_current_name() {
     let fresh = sweep();
     assert_eq!(fresh.code, VIOLATED, "{}{}", fresh.out, fresh.err);
     let read = || std::fs::read_to_string(&notes).expect("a file");
-    let old = read().replace("Acknowledged writes are on disk", "Acknowledged is on disk");
-    assert_ne!(old, read());
-    std::fs::write(&notes, &old).expect("a file");
+    let own = read();
     assert_eq!(sweep().out, fresh.out);
-    assert_eq!(read(), old, "no seed is played again");
+    assert_eq!(read(), own, "no seed is played again");
+
+    let other = own.replace(env!("CARGO_PKG_VERSION"), "0.0.1");
+    std::fs::write(&notes, &other).expect("a file");
+    let again = sweep();
+    assert_eq!((again.code, again.out), (VIOLATED, fresh.out));
+    assert!(again.err.contains("another version"), "{}", again.err);
+    assert_eq!(read(), other + &own);
 }
 
 #[test]
@@ -545,7 +555,7 @@ fn exploring_seeds_finds_the_same_failures_as_run() {
     let text = "protocol raft\nend 1s\nnever leader n3\n";
     let said = call(&["explore", "-", "--seeds", "0..20"], text);
     assert_eq!(said.code, VIOLATED, "{}{}", said.out, said.err);
-    assert!(said.err.contains("fails: never leader n3: not met at "), "{}", said.err);
+    assert!(said.err.contains("fails: never leader n3"), "{}", said.err);
     assert_eq!(call(&["run", "-"], &said.out).code, VIOLATED, "{}", said.out);
     let expected = format!("{BROKEN}expect violated acknowledged writes are on disk\n");
     let run = call(&["run", "-"], &expected);

@@ -237,42 +237,37 @@ fn a_limit_that_is_not_reached_is_no_failure() {
 }
 
 #[test]
-fn a_flag_that_cannot_apply_gets_a_warning_and_changes_nothing() {
+fn a_flag_that_cannot_apply_to_a_search_is_refused() {
     let place = folder(
         "ignored-flags",
         &[("a.hb", GOOD), ("bad.hb", "protocol raft\nend 1s\nnever leader\n")],
     );
-    for (line, ignored, code) in [
-        ("sweep --seeds 0..1 --print", "--json", HOLDS),
-        ("sweep --seeds 0..1 --print", "--first", HOLDS),
-        ("sweep --seeds 0..1 --print", "--threads 2", HOLDS),
-        ("sweep --seeds 0..1 --print", "--resume @a.hb", HOLDS),
-        ("sweep --seeds 0..1 --print", "--no-shrink", HOLDS),
-        ("sweep --seeds 0..1 --print --catalogue", "--chaos crash", HOLDS),
-        ("sweep --seeds 0..1 --print --protocol paxos", "--chaos crash", HOLDS),
-        ("sweep @a.hb --seeds 0..1", "--any-rules", HOLDS),
-        ("explore @a.hb --depth 1", "--threads 2", UNKNOWN),
-        ("explore @a.hb --depth 1", "--any-rules", UNKNOWN),
-        ("explore @a.hb --seeds 0..1", "--json", HOLDS),
-        ("explore @a.hb --seeds 0..1", "--crashes 0", HOLDS),
-        ("explore @bad.hb --seeds 0..1", "--json", VIOLATED),
+    for (line, flag) in [
+        ("sweep --seeds 0..1 --print", "--json"),
+        ("sweep --seeds 0..1 --print", "--first"),
+        ("sweep --seeds 0..1 --print", "--threads 2"),
+        ("sweep --seeds 0..1 --print", "--resume @a.hb"),
+        ("sweep --seeds 0..1 --print", "--no-shrink"),
+        ("sweep --seeds 0..1 --print --catalogue", "--chaos crash"),
+        ("sweep --seeds 0..1 --print --protocol paxos", "--chaos crash"),
+        ("sweep @a.hb --seeds 0..1", "--any-rules"),
+        ("explore @a.hb --depth 1", "--threads 2"),
+        ("explore @a.hb --depth 1", "--any-rules"),
+        ("explore @a.hb --seeds 0..1", "--json"),
+        ("explore @a.hb --seeds 0..1", "--crashes 0"),
+        ("explore @bad.hb --seeds 0..1", "--json"),
+        ("sweep --seeds 0..1", "--expect"),
+        ("sweep raft --seeds 0..1", "--no-expect"),
+        ("sweep --seeds 0..1", "--resume -"),
     ] {
-        let said = call_in(&place, &format!("{line} {ignored}"));
-        let flag = ignored.split(' ').next().expect("a flag");
-        assert!(
-            said.err.contains(&format!("warning: {flag} is ignored, because")),
-            "{line} {ignored}"
-        );
-        assert_eq!((said.code, said.out), (code, call_in(&place, line).out), "{line} {ignored}");
+        let said = call_in(&place, &format!("{line} {flag}"));
+        assert_says(&said, UNREADABLE, flag.split(' ').next().expect("a flag"));
+        assert_eq!(said.out, "", "{line} {flag}");
     }
-    for (line, code, warning) in [
-        ("sweep @a.hb --seeds 0..1 --shard 2/2", HOLDS, "gets none of the seeds"),
-        ("sweep @bad.hb --seeds 0..1 --no-shrink --any-rules", VIOLATED, "--any-rules is ignored"),
-    ] {
-        assert_says(&call_in(&place, line), code, warning);
-    }
+    let spare = call_in(&place, "sweep @a.hb --seeds 0..1 --shard 2/2");
+    assert_says(&spare, UNKNOWN, "gets none of the seeds");
     let models = call(&["models", "raft", "--print", "partial crash-stop", "--json"], "");
-    assert_says(&models, HOLDS, "--json is ignored");
+    assert_says(&models, UNREADABLE, "--json cannot be used");
 }
 
 #[test]

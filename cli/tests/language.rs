@@ -96,11 +96,12 @@ fn messages_are_counted() {
 
 #[test]
 fn load_without_a_client_is_reported() {
-    let warning = |line| format!("warning: line {line}: there is no client");
-    assert_says("run -", "protocol balancer\nend 1s", HOLDS, &warning(1));
-    assert_says("run -", "protocol cache\nend 1s\nat 5ms set rate 9", HOLDS, &warning(3));
+    assert_says("run -", "protocol balancer\nend 1s", HOLDS, "warning: line 1: there is no client");
+    let asked = "protocol cache\nend 1s\nat 5ms set rate 9";
+    assert_says("run -", asked, crate::common::UNKNOWN, "line 3 had no effect: there is no client");
     for quiet in ["protocol cache", "protocol retries\nset rate 0", "protocol retries\nclient c1"] {
-        assert_eq!(Run::new(quiet).expect("parses").warnings(), [], "{quiet}");
+        let run = Run::new(quiet).expect("parses");
+        assert_eq!([run.warnings(), run.without_effect()].concat(), [], "{quiet}");
     }
 }
 
@@ -109,7 +110,7 @@ fn test_reads_standard_input() {
     assert_says("test -", GOOD, HOLDS, "1 of 1 scenarios pass");
     let page = format!("# A page\n\n```happens-before\n{GOOD}```\n");
     assert_says("test -", &page, HOLDS, "1 of 1 scenarios pass");
-    assert_says("test - --update", GOOD, HOLDS, "standard input cannot be rewritten");
+    assert_says("test - --update", GOOD, UNREADABLE, "standard input cannot be rewritten");
 }
 
 #[test]
@@ -181,5 +182,9 @@ fn limits_on_captions_and_chaos_are_reported() {
     assert_says("run -", talk, HOLDS, "line 4: the limit of 500 captions");
     let chaos =
         Run::new("protocol echo\nlatency 1ms\nchaos intensity=10\nend 3600s").expect("parses");
-    assert!(chaos.warnings()[0].1.contains("limit of 10000 actions"), "{:?}", chaos.warnings());
+    assert!(
+        chaos.mistakes()[0].detail.contains("limit of 10000 actions"),
+        "{:?}",
+        chaos.mistakes()
+    );
 }

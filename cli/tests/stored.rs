@@ -28,23 +28,31 @@ fn a_stored_scenario_gives_the_digest_of_its_recording() {
 }
 
 #[test]
-fn a_stored_sweep_resumes_without_running_its_seeds_again() {
+fn a_stored_sweep_keeps_its_lines_and_gives_todays_result() {
     for (scenario, seeds, resume) in [
         ("scenario-1/basic.hb", "0..20", "resume-1/basic.jsonl"),
         ("design-1/basic.hb", "0..10", "resume-1/checks.jsonl"),
         ("scenario-1/names-and-words.hb", "0..6", "resume-1/lines.jsonl"),
+        ("scenario-1/names-and-words.hb", "0..6", "resume-1/version.jsonl"),
     ] {
         let before = read(resume);
         let copy = folder("stored-sweep", &[("resume.jsonl", &before)]).join("resume.jsonl");
         let scenario = stored(scenario);
         let sweep = |flags: &[&str]| {
-            let line = ["sweep", scenario.to_str().expect("UTF-8"), "--seeds", seeds, "--json"];
+            let line = [
+                "sweep",
+                scenario.to_str().expect("UTF-8"),
+                "--seeds",
+                seeds,
+                "--no-expect",
+                "--json",
+            ];
             let said = call(&[&line, flags].concat(), "");
             assert_eq!(said.code, HOLDS, "{resume}: {}", said.err);
             serde_json::from_str::<Value>(&said.out).expect("JSON")
         };
         let resumed = sweep(&["--resume", copy.to_str().expect("UTF-8")]);
-        assert_eq!(fs::read_to_string(&copy).expect("the copy"), before, "{resume}");
+        assert!(fs::read_to_string(&copy).expect("the copy").starts_with(&before), "{resume}");
         let fresh = sweep(&[]);
         for key in ["runs", "steps", "events", "status"] {
             assert_eq!(resumed[key], fresh[key], "{resume}: {key}");

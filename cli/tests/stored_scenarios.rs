@@ -12,10 +12,11 @@ fn problems(text: &str, digest: &str) -> Vec<String> {
     let results: Value = serde_json::from_str(&said.out).expect(&said.err);
     let result = &results[0];
     let remarks = ["problems", "notes"].iter().flat_map(|key| result[key].as_array().expect(key));
-    // Some of the files have always expected a check that finds nothing to judge.
-    let mut problems: Vec<_> =
-        remarks.map(Value::to_string).filter(|it| !it.contains(": not judged: ")).collect();
-    for (key, expected) in [("status", "holds"), ("digest", digest)] {
+    // Some of the files expect a check that finds nothing to judge. They play, but cannot pass.
+    let (unjudged, mut problems): (Vec<_>, Vec<_>) =
+        remarks.map(Value::to_string).partition(|it| it.contains(": not judged: "));
+    let status = if unjudged.is_empty() { "holds" } else { "unknown" };
+    for (key, expected) in [("status", status), ("digest", digest)] {
         if result[key] != expected {
             problems.push(format!("its {key} is {}, not {expected}", result[key]));
         }
@@ -71,10 +72,10 @@ fn a_scenario_that_no_longer_works_is_reported() {
 }
 
 #[test]
-fn a_stored_scenario_without_an_end_keeps_its_length_and_its_words() {
+fn a_stored_scenario_without_an_end_has_time_to_settle_and_keeps_its_words() {
     let file = stored("scenario-1/no-end.hb");
     let file = file.to_str().expect("UTF-8");
     let report: Value = serde_json::from_str(&call(&["run", file, "--json"], "").out).expect(file);
-    assert_eq!(report["ended_us"], 10_000_000);
+    assert_eq!(report["ended_us"], 14_000_000);
     assert!(call(&["run", file], "").out.contains("pay $20"));
 }

@@ -3,7 +3,7 @@
 use crate::common::{HOLDS, VIOLATED, call, folder};
 use serde_json::Value;
 
-const IDLE: &str = "protocol echo\nend 1s\nexpect linearizable\n";
+const IDLE: &str = "protocol echo\nend 1s\n";
 
 fn file(name: &str, text: &str) -> String {
     folder("verdicts", &[(name, text)]).join(name).display().to_string()
@@ -14,19 +14,16 @@ fn json(arguments: &[&str], input: &str) -> Value {
 }
 
 #[test]
-fn a_check_that_examined_nothing_is_not_judged_and_fails_nothing() {
+fn a_check_that_examined_nothing_is_not_judged_and_passes_only_if_no_line_names_it() {
     let run = call(&["run", "-"], IDLE);
     assert_eq!(run.code, HOLDS);
     assert!(run.out.contains("\nnot judged  Replies match their requests"), "{}", run.out);
-    assert_eq!(json(&["run", "-", "--json"], IDLE)["verdicts"][0]["status"], "not judged");
+    let verdict = &json(&["run", "-", "--json"], IDLE)["verdicts"][0];
+    assert_eq!((&verdict["status"], verdict.get("outcome")), (&"not judged".into(), None));
 
-    let test = call(&["test", &file("idle.hb", IDLE)], "");
-    assert_eq!(test.code, HOLDS);
-    assert!(
-        test.out.contains(":3: note: Replies match their requests: not judged"),
-        "{}",
-        test.out
-    );
+    let test = call(&["test", &file("idle.hb", &format!("{IDLE}expect linearizable\n"))], "");
+    assert_eq!(test.code, crate::common::UNKNOWN);
+    assert!(test.out.contains(":3: Replies match their requests: not judged"), "{}", test.out);
 }
 
 #[test]
@@ -78,12 +75,12 @@ fn a_run_that_ends_stuck_says_so() {
 
 #[test]
 fn missing_coverage_fails_a_sweep_only_on_request() {
-    let file = file("uncovered.hb", &format!("{IDLE}at 2s crash n1\n"));
+    let file = file("uncovered.hb", IDLE);
     let sweep = call(&["sweep", &file, "--seeds", "0..3"], "");
     assert_eq!(sweep.code, HOLDS);
-    for line in ["although it was possible: faults: crash", "not judged in any run: Replies"] {
-        assert!(sweep.out.contains(line), "{}", sweep.out);
-    }
+    assert!(sweep.out.contains("not judged in any run: Replies"), "{}", sweep.out);
+    let late = call(&["sweep", "-", "--seeds", "0..3"], &format!("{IDLE}at 2s crash n1\n"));
+    assert!(late.out.contains("although it was possible: faults: crash"), "{}", late.out);
     assert_eq!(call(&["sweep", &file, "--seeds", "0..3", "--require-coverage"], "").code, VIOLATED);
 }
 
@@ -100,17 +97,15 @@ fn a_sweeps_verdicts_on_a_check_add_up_to_its_runs() {
 }
 
 #[test]
-fn a_sweep_judges_expectations_on_request_and_says_so_otherwise() {
+fn a_sweep_that_judges_expectations_does_not_resume_one_that_left_them_out() {
     let file = file("unmet.hb", "protocol raft\nend 1s\nexpect no leader\n");
     let resume = self::file("unmet.jsonl", "");
     let sweep = ["sweep", &file, "--seeds", "0..3", "--resume", &resume];
-    let ignoring = call(&sweep, "");
-    assert_eq!(ignoring.code, HOLDS);
-    assert!(ignoring.err.contains("ignores the scenario's 1 `expect` line"), "{}", ignoring.err);
+    assert_eq!(call(&[&sweep[..], &["--no-expect"]].concat(), "").code, HOLDS);
 
-    let judging = call(&[&sweep[..], &["--expect"]].concat(), "");
+    let judging = call(&sweep, "");
     assert_eq!(judging.code, VIOLATED);
     assert!(judging.err.ends_with("so every seed is played\n"), "{}", judging.err);
-    assert!(!judging.err.contains("ignores"), "{}", judging.err);
     assert!(judging.out.contains("3 runs failed"), "{}", judging.out);
+    assert_eq!(call(&[&sweep[..], &["--expect"]].concat(), "").out, judging.out);
 }

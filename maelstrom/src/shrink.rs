@@ -196,9 +196,10 @@ fn without_idle_lines(shrink: &Shrink) -> Option<Shrink> {
     run.keep_no_checkpoints();
     run.finish();
     let (idle, mut scenario, mut line) = (run.without_effect(), run.parsed().clone(), 0);
-    scenario.statements.retain(|_| {
+    scenario.statements.retain(|statement| {
         line += 1;
-        idle.iter().all(|(number, _)| *number != line)
+        // Chaos is listed if just one of its kinds is missing.
+        matches!(statement.kind, Kind::Chaos(_)) || idle.iter().all(|(number, _)| *number != line)
     });
     failing(&scenario, shrink)
 }

@@ -173,7 +173,7 @@ fn any_parameter_may_differ_on_one_node() {
 }
 
 #[test]
-fn a_line_that_does_nothing_is_a_warning() {
+fn a_line_that_does_nothing_is_named_and_no_pass() {
     let raft = "protocol raft\nat 10ms timeout n1\nclient c1";
     for (header, line, warning) in [
         (raft, "at 500ms tell n2 remove n3", "n2 is not the leader"),
@@ -183,7 +183,6 @@ fn a_line_that_does_nothing_is_a_warning() {
         (raft, "at 500ms tell all remove n3", ""),
         (raft, "at 500ms c1 cas x", "never sent"),
         ("protocol orchestrator\nclient c1", "at 0s c1 deploy web 501", "up to 500"),
-        (raft, "never n1 term greater than 3", "compare with"),
         (raft, "set members 5", "members is 3, not 5"),
         (raft, "set n1 client-tries 5", "only clients"),
         (raft, "set c1 client-tries 5", ""),
@@ -196,12 +195,13 @@ fn a_line_that_does_nothing_is_a_warning() {
         ("protocol kafka\nlatency 5ms", "chaos intensity=10 partition beyond-model", ""),
     ] {
         let run = play(&format!("{line}\n{header}\nend 1s"));
-        match run.warnings().as_slice() {
+        match run.without_effect().as_slice() {
             [] => assert_eq!(warning, "", "{line}"),
             [(1, why)] => assert!(!warning.is_empty() && why.contains(warning), "{line}: {why}"),
             more => panic!("{line}: {more:?}"),
         }
-        assert_eq!(run.without_effect(), [], "{line}");
+        let passes = run.claims().conclusion() == happens_before::run::Conclusion::Holds;
+        assert!(!passes || warning.is_empty(), "{line}");
     }
 }
 

@@ -468,10 +468,19 @@ fn stored_recordings_open_with_all_their_events_and_diagrams() {
             assert_eq!((&*own.plain, own.fails), (property, true));
         }
         let mut verdicts = serde_json::to_value(verdicts).expect("JSON");
-        for verdict in verdicts.as_array_mut().expect("a list") {
-            let status = verdict.as_object_mut().and_then(|it| it.remove("status"));
+        let stored = end["verdicts"].as_array().expect("a list");
+        for (verdict, stored) in verdicts.as_array_mut().expect("a list").iter_mut().zip(stored) {
+            let status =
+                verdict.as_object_mut().and_then(|it| it.remove("status")).expect("a status");
             let is_not_judged = verdict["detail"].as_str().unwrap().starts_with("not judged: ");
-            assert_eq!(status == Some("not judged".into()), is_not_judged, "{title}");
+            assert_eq!(status == "not judged", is_not_judged, "{title}");
+            assert_eq!(
+                status == "holds",
+                stored["outcome"] == "Holds" && !is_not_judged,
+                "{title}"
+            );
+            assert_eq!(status == "violated", stored["outcome"] == "Violated", "{title}");
+            verdict["outcome"] = stored["outcome"].clone();
         }
         assert_eq!(verdicts, end["verdicts"], "{title}");
     }

@@ -10,7 +10,7 @@ use happens_before::run::Run;
 fn warnings(text: &str) -> Option<Vec<(u32, String)>> {
     let mut run = Run::new(text).ok()?;
     run.finish();
-    Some(run.warnings())
+    Some([run.warnings(), run.without_effect()].concat())
 }
 
 fn values(parameter: &Parameter) -> Vec<String> {

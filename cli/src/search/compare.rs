@@ -17,6 +17,7 @@ use happens_before::language::{Action, Kind, Scenario};
 use happens_before::protocols::{DECLARATIONS, Registered, find};
 use happens_before::run::{ClaimKind, ClaimStatus, Claims, Conclusion, Counts, Run};
 use happens_before::world::Limit;
+use happens_before_test::shell_word;
 use serde::Serialize;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -85,7 +86,7 @@ pub fn run(arguments: &Arguments) -> Judged {
         eprintln!(
             "error: a design cannot run under another protocol. To compare it with another design: \
              happens-before compare {} OTHER.hb",
-            arguments.file.display()
+            shell_word(&arguments.file.to_string_lossy())
         );
         return Err(Status::Unreadable);
     }
@@ -188,7 +189,7 @@ fn meant_command(Arguments { file, other, .. }: &Arguments) -> Option<String> {
             let example = protocol_names::scenarios(protocol).into_iter().find(fits);
             example.map_or("FILE", |it| it.name).to_string()
         }
-        None => file.display().to_string(),
+        None => shell_word(&file.to_string_lossy()).to_string(),
     };
     Some(format!("{scenario} --protocols {}", names.join(",")))
 }

@@ -9,10 +9,10 @@ use crate::search::seeds::{Seeds, Source, Wanted, seeds};
 use crate::shared::arguments::threads;
 use crate::shared::guests::{self, protocols_for};
 use crate::shared::input;
-use crate::shared::output::{counted, note, out, refuse_flag};
+use crate::shared::output::{counted, note, out};
 use crate::shared::protocol_names;
 use crate::shared::shrink::{shrink, shrink_line};
-use crate::shared::status::{Judged, Status};
+use crate::shared::status::{Judged, Status, refuse_flag};
 use happens_before::explore::{
     CrossChecks, Scrutiny, Shrink, judge_among, skipped_by_sweep, without_ignored_expectations,
 };

@@ -3,9 +3,8 @@
 //! can be concatenated.
 
 use crate::search::seeds::{Seeds, Shard};
-use crate::shared::file::{Limit, is_standard};
+use crate::shared::file::Limit;
 use crate::shared::input;
-use crate::shared::output::refuse_flag;
 use happens_before::explore::{Report, Tally};
 use serde::{Deserialize, Serialize};
 use std::fs::{File, OpenOptions};
@@ -110,10 +109,6 @@ impl Notes {
         let of = fingerprint(text);
         let Some(path) = path else { return Some(Notes { of, known: Vec::new(), file: None }) };
         let complain = |error| eprintln!("error: cannot use {}: {error}", path.display());
-        if is_standard(path) {
-            refuse_flag("--resume -", "progress must be saved in a file");
-            return None;
-        }
         let file = OpenOptions::new().read(true).append(true).create(true).open(path);
         let mut file = file.map_err(complain).ok()?;
         let bytes = Limit::RESUME.read(&file).map_err(complain).ok()?;

@@ -4,8 +4,8 @@
 use crate::search::seeds::{Seeds, seeds};
 use crate::shared::errors;
 use crate::shared::input;
-use crate::shared::output::{counted, out, print_json, refuse_flag};
-use crate::shared::status::{Judged, Status};
+use crate::shared::output::{counted, out, print_json};
+use crate::shared::status::{Judged, Status, refuse_flag};
 use happens_before::explore::{PromiseResult, Row, SYSTEMS, Survey, SystemModel, system_text};
 use happens_before::language::Diagnostic;
 use happens_before::run::Conclusion;

@@ -3,9 +3,8 @@
 use crate::shared::errors;
 use crate::shared::guests;
 use crate::shared::input;
-use crate::shared::output::refuse_flag;
 use crate::shared::protocol_names;
-use crate::shared::status::Status;
+use crate::shared::status::{Status, refuse_flag};
 use happens_before::declare::Declaration;
 use happens_before::explore::{
     Scrutiny, chaos_text, liveness_test, random_bugs, random_run, random_text_of,

@@ -7,9 +7,9 @@ use crate::search::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
 use crate::shared::arguments::threads;
 use crate::shared::errors;
 use crate::shared::guests;
-use crate::shared::output::{self, counted, out, plain, print_json, refuse_flag};
+use crate::shared::output::{self, counted, out, plain, print_json};
 use crate::shared::shrink::{shrink, shrink_line};
-use crate::shared::status::{Judged, Status};
+use crate::shared::status::{Judged, Status, refuse_flag};
 use happens_before::explore::{
     CheckCounts, CrossChecks, HEADINGS, Report, Scrutiny, Tally, judge_among, skipped_by_sweep,
     without_ignored_expectations,
@@ -49,7 +49,7 @@ pub struct Arguments {
     threads: Option<usize>,
     /// Save progress in this file, so that the same command can continue where it stopped.
     /// Concatenate the shard files to get the full result.
-    #[arg(long, value_name = "FILE", conflicts_with = "first")]
+    #[arg(long, value_name = "FILE", conflicts_with = "first", value_parser = crate::shared::arguments::path_to_write())]
     resume: Option<PathBuf>,
     /// Fail if a possible event or fault never happened, or if a check was never judged.
     #[arg(long)]

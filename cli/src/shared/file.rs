@@ -61,13 +61,6 @@ pub fn is_same(one: &Path, other: &Path) -> bool {
     matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
 }
 
-/// Warns if a flag that needs a file was given `-`, which elsewhere means a standard stream.
-pub fn warn_if_standard(flag: &str, path: &Path) {
-    if is_standard(path) {
-        eprintln!("warning: {flag} cannot use standard output, so it writes a file named -");
-    }
-}
-
 /// Whether a path leads to a device, a pipe or an open descriptor, which has no content to replace.
 pub fn is_stream(path: &Path) -> bool {
     path.metadata().is_ok_and(|it| !it.is_file())

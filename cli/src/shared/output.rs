@@ -1,7 +1,6 @@
 //! Writes to standard output and standard error. A reader may stop early, as `head` does. The
 //! command then does its work in silence, so that its exit code is still the verdict.
 
-use super::status::Status;
 use serde::Serialize;
 use std::fmt::Arguments;
 use std::io::{self, ErrorKind, Write};
@@ -79,17 +78,6 @@ pub fn print_json_line(what: &impl Serialize) {
 /// Writes a line that may have a user's text to standard error.
 pub fn note(line: &str) {
     eprintln!("{}", plain(line));
-}
-
-/// Warns that a flag has no effect. Released command lines must keep working, so it is no error.
-pub fn warn_ignored(flag: &str, why: &str) {
-    eprintln!("warning: {flag} is ignored, because {why}");
-}
-
-/// Refuses a flag that can have no effect, so that nobody takes the result for what it asks.
-pub fn refuse_flag(flag: &str, why: &str) -> Status {
-    eprintln!("error: {}", cannot_apply(flag, why));
-    Status::Unreadable
 }
 
 /// The error for such a flag.

@@ -1,7 +1,6 @@
 //! Plays a run, and says so if a limit stops it.
 
-use super::output::refuse_flag;
-use super::status::Status;
+use super::status::{Status, refuse_flag};
 use happens_before::run::{Run, STEPS_PER_CALL, Stop, seconds};
 use happens_before::stamps::Stamps;
 use happens_before::world::Limit;

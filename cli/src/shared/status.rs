@@ -37,6 +37,12 @@ pub fn judged(result: Judged) -> Status {
     status
 }
 
+/// Refuses a flag that can have no effect, so that nobody takes the result for what it asks.
+pub fn refuse_flag(flag: &str, why: &str) -> Status {
+    eprintln!("error: {}", super::output::cannot_apply(flag, why));
+    Status::Unreadable
+}
+
 impl From<Status> for ExitCode {
     fn from(status: Status) -> ExitCode {
         ExitCode::from(match status {

@@ -1,9 +1,9 @@
 //! `causal FILE`: analyses the happens-before relation in a log with vector clocks.
 
 use crate::shared::arguments::path_to_write;
-use crate::shared::output::{counted, out_line, print_json_line, refuse_flag};
+use crate::shared::output::{counted, out_line, print_json_line};
 use crate::shared::saving::Output;
-use crate::shared::status::Status;
+use crate::shared::status::{Status, refuse_flag};
 use crate::systems::files;
 use happens_before_histories::causal::{Options, Report, causal_files, recorded_files};
 use happens_before_histories::{Files, one_line};

@@ -1,8 +1,8 @@
 //! `check FILE`: whether a history that was recorded elsewhere satisfies a consistency model.
 
 use super::files;
-use crate::shared::output::{counted, out_line, print_json_line, refuse_flag};
-use crate::shared::status::{Judged, Status};
+use crate::shared::output::{counted, out_line, print_json_line};
+use crate::shared::status::{Judged, Status, refuse_flag};
 use clap::ValueEnum;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use happens_before::run::{Claim, ClaimKind, ClaimStatus};

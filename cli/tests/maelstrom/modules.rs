@@ -178,7 +178,7 @@ fn nodes_that_never_exchange_a_message_do_not_pass() {
     for command in ["run", "test"] {
         place.expect(
             &format!("{command} {scenario}"),
-            0,
+            2,
             &["The 3 nodes never exchanged a message"],
         );
     }
@@ -409,7 +409,7 @@ fn a_scenario_names_a_module_beside_it() {
     place.expect("test a/bad.hb", 1, &["lacks the value"]);
     place.expect("sweep a/good.hb --seeds 0..1 --print --chaos", 0, &["intensity=5 until 2s"]);
     place.expect("sweep a/bad.hb --seeds 0..2 --no-shrink --chaos", 1, &["Results are valid"]);
-    place.expect("test a --skip-programs", 0, &["skipped a/bad.hb"]);
+    place.expect("test a --skip-programs", 2, &["skipped a/bad.hb"]);
     place.expect("fmt a/good.hb", 0, &[&good]);
     place.expect("sweep a/good.hb --seeds 0..4", 0, &["0 runs failed, 0 unknown"]);
     let parts = ["violated: Results are valid", "module \"a/../node.wasm\"", "happens-before open"];

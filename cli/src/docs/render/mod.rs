@@ -4,10 +4,10 @@ mod subject;
 
 use crate::shared::arguments::time_of;
 use crate::shared::file::is_standard;
-use crate::shared::output::{out, refuse_flag};
+use crate::shared::output::out;
 use crate::shared::play;
 use crate::shared::saving::Output;
-use crate::shared::status::Status;
+use crate::shared::status::{Status, refuse_flag};
 use happens_before::picture::Size;
 use happens_before::run::Presentation;
 use std::borrow::Cow;

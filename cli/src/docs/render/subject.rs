@@ -2,9 +2,9 @@
 
 use super::{Arguments, Theme, View};
 use crate::shared::input::{self, Input};
-use crate::shared::output::{plain, refuse_flag};
+use crate::shared::output::plain;
 use crate::shared::play;
-use crate::shared::status::Status;
+use crate::shared::status::{Status, refuse_flag};
 use happens_before::export::{self, Still, describe, key_instant, sequence_instant, still_in};
 use happens_before::picture::{self, sequence::Query};
 use happens_before::recorded::Recorded;

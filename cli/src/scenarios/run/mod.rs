@@ -7,10 +7,10 @@ mod verdicts;
 
 use crate::shared::arguments::path_to_write;
 use crate::shared::input;
-use crate::shared::output::{out, out_line, plain, print_json, refuse_flag, steps_under};
+use crate::shared::output::{out, out_line, plain, print_json, steps_under};
 use crate::shared::play::{self, limit_vectors};
 use crate::shared::saving::Output;
-use crate::shared::status::{Judged, Status};
+use crate::shared::status::{Judged, Status, refuse_flag};
 use happens_before::design::Period;
 use happens_before::recorded::record;
 use happens_before::run::{Departure, EVENTS_MAX, Run, VerdictStatus, seconds, words_of};

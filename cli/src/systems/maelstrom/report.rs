@@ -111,9 +111,6 @@ impl Report {
         let mut claims: Claims = verdicts.iter().map(Verdict::claim).collect();
         let world = ended.live.world();
         let nodes_never_met = maelstrom::nodes_never_met(world);
-        if nodes_never_met {
-            claims.doubt("the nodes never exchanged a message");
-        }
         let summary = summary(world).unwrap_or_default();
         let (mut figures, mut warnings) = (figures(&summary, ended), warnings(ended, test));
         // A correct program loses unsynced records too, so they matter only after a violation.

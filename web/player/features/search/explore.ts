@@ -38,8 +38,8 @@ type Stage = "ready" | "starting" | "searching" | "shrinking" | "done" | "stoppe
 
 type Open = NonNullable<Answer["open"]>;
 
-/** Whether a claim is a line that the user wrote, and not a check of the protocol or a goal. */
-const isLine = (claim: string): boolean => ["expect", "always", "never"].includes(keywordIn(claim));
+/** Whether a claim is a line that must hold with every seed. An `expect` line describes one run. */
+const isInvariant = (claim: string): boolean => ["always", "never"].includes(keywordIn(claim));
 
 /** Without a bug the search will probably never end, which the user should know. */
 function noBugTemplate(run: CurrentRun): TemplateResult | typeof nothing {
@@ -239,7 +239,7 @@ export class Exploration {
 
   get #isUnknown(): boolean {
     const { notJudged, unknownSeeds } = this.#gaps;
-    return unknownSeeds > 0 || notJudged.some(isLine) || (this.#isStopped() && this.#tried === 0);
+    return unknownSeeds > 0 || notJudged.some(isInvariant) || (this.#isStopped() && this.#tried === 0);
   }
 
   #openTemplate(): TemplateResult {

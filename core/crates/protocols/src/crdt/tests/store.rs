@@ -130,8 +130,8 @@ fn an_amount_that_is_not_a_positive_number_is_reported() {
     for amount in ["0", "many", "99999999999"] {
         let run =
             play(&format!("protocol crdt\nclient c1\nat 1ms c1 increment n {amount}\nend 1s"));
-        let warnings: String = format!("{:?}", run.warnings());
-        assert!(warnings.contains("missing or invalid"), "{amount}: {warnings}");
+        let idle: String = format!("{:?}", run.without_effect());
+        assert!(idle.contains("missing or invalid"), "{amount}: {idle}");
     }
 }
 

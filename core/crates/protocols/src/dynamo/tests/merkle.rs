@@ -91,5 +91,5 @@ fn a_wiped_server_gets_back_the_key_ranges_that_it_stores_and_no_others() {
 #[test]
 fn loading_too_many_keys_is_reported() {
     let run = play("protocol dynamo\nat 0ms tell n1 load 2001\nend 10ms");
-    assert!(format!("{:?}", run.warnings()).contains("from 1 to 2000 keys"));
+    assert!(format!("{:?}", run.without_effect()).contains("from 1 to 2000 keys"));
 }

@@ -121,14 +121,15 @@ fn a_limit_that_is_changed_for_all_gateways_is_judged() {
 }
 
 #[test]
-fn a_rate_on_a_server_gets_a_warning() {
-    let warnings = |line| play(&format!("protocol limiter\nclient c1\n{line}\nend 1s")).warnings();
+fn a_rate_on_a_server_has_no_effect() {
+    let idle =
+        |line| play(&format!("protocol limiter\nclient c1\n{line}\nend 1s")).without_effect();
     let why = "only clients generate load, and n1 is not a client";
     for line in ["set n1 rate 100/s", "at 500ms set n1 rate 100/s"] {
-        assert_eq!(warnings(line), [(3, why.into())], "{line}");
+        assert_eq!(idle(line), [(3, why.into())], "{line}");
     }
     for line in ["set rate 10", "set c1 rate 10", "at 500ms set c1 rate 10", "at 500ms set rate 10"]
     {
-        assert_eq!(warnings(line), [], "{line}");
+        assert_eq!(idle(line), [], "{line}");
     }
 }

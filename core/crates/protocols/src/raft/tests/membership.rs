@@ -27,6 +27,11 @@ fn quiet(lines: &str) -> Run {
     passes(&format!("{QUIET}{lines}"))
 }
 
+fn assert_one_change_is_refused(text: &str) {
+    let run = crate::testing::holds(text);
+    assert_eq!((marks(&run, Event::Busy).len(), run.without_effect().len()), (1, 1), "{text}");
+}
+
 fn marks(run: &Run, which: Event) -> Vec<(NodeId, u32)> {
     let of = run.events().iter().filter(|event| Event::of(event) == Some(which));
     of.map(|event| (event.node, event.b)).collect()
@@ -147,16 +152,15 @@ end 1s",
 
 #[test]
 fn one_change_at_a_time() {
-    let run = quiet(
-        "nodes 5
+    assert_one_change_is_refused(&format!(
+        "{QUIET}nodes 5
 set members 3
 at 100ms c1 put x 1
 at 200ms tell n1 add n4
 at 210ms tell n1 add n5
 expect n1 members n1 n2 n3 n4
-end 1s",
-    );
-    assert_eq!(marks(&run, Event::Busy).len(), 1);
+end 1s"
+    ));
 }
 
 #[test]
@@ -334,8 +338,7 @@ expect leader n2 at 650ms
 expect linearizable
 ";
     for seed in random_seeds(0..5) {
-        let run = passes(&format!("seed {seed}\n{scenario}"));
-        assert_eq!(marks(&run, Event::Busy).len(), 1, "seed {seed}: the change is refused");
+        assert_one_change_is_refused(&format!("seed {seed}\n{scenario}"));
     }
 }
 

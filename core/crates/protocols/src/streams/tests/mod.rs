@@ -63,7 +63,7 @@ fn a_bad_argument_is_reported() {
     for operation in ["measure x", "measure 1000000001", "measure 1 soon", "watermark later"] {
         let text = format!("protocol streams\nclient c1\nat 1s c1 {operation}");
         let run = play(&text);
-        assert!(run.warnings()[0].1.contains("missing or invalid"), "{operation}");
+        assert!(run.without_effect()[0].1.contains("missing or invalid"), "{operation}");
         assert!(run.operations().is_empty(), "{operation}");
     }
 }

@@ -75,7 +75,7 @@ fn a_command_that_does_nothing_is_reported() {
         ("k1 join", "has joined"),
     ] {
         let run = play(&format!("protocol kafka\nset consumers 1\nat 1ms tell {line}\nend 2ms"));
-        assert!(run.warnings()[0].1.contains(reason), "{:?}", run.warnings());
+        assert!(run.without_effect()[0].1.contains(reason), "{:?}", run.without_effect());
     }
 }
 

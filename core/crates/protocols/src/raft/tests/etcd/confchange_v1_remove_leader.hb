@@ -20,7 +20,6 @@ at 101ms tell n1 remove n1
 at 102ms c1 put x 1
 at 150ms heal
 at 220ms c2 put x 2
-at 400ms tell n1 add n1
 at 410ms timeout n1
 end 600ms
 
