@@ -15,7 +15,7 @@ const CLUSTER: &str = "protocol raft\nnodes 3\nlatency 2ms..5ms\nclient c1 every
                        at 0s timeout n1\nend 1s\n";
 
 /// None of these changes the result of another.
-const LINES: [(&str, Conclusion); 28] = [
+const LINES: [(&str, Conclusion); 32] = [
     ("expect leader n1", Holds),
     ("expect linearizable", Holds),
     ("always one leader per term", Holds),
@@ -32,10 +32,14 @@ const LINES: [(&str, Conclusion); 28] = [
     ("expect n2 status != dead", Unknown),
     ("never n1 term above 1", Unknown),
     ("never n2 leader 3", Unknown),
+    ("expect answered >= 0", Unknown),
+    ("never messages < 0", Unknown),
+    ("expect answered 0 at 1ms", Holds),
+    ("expect answered 0", Violated),
     ("at 2s crash n1", Unknown),
     ("at 300ms restart n2", Unknown),
     ("at 300ms tell n2 remove n3", Unknown),
-    ("at 300ms c1 put", Unknown),
+    ("at 300ms c1 cas x", Unknown),
     ("when crash: restart all", Unknown),
     ("expect leader within 100ms of kill", Unknown),
     ("expect no leader within 5s of leader", Unknown),
@@ -114,6 +118,11 @@ fn the_tools_agree_on_checks_that_are_not_promised_and_on_lines_without_a_subjec
         ("protocol raft\nnodes 1\nchaos intensity=10 crash partition\nend 3s\n", Unknown),
         ("protocol raft\nexpect linearizable\nend 1s\n", Unknown),
         ("protocol raft\nat 1ms crash n1\nat 1ms crash n1\nend 1s\n", Unknown),
+        ("protocol raft\nexpect refused = 0\nend 1s\n", Unknown),
+        (
+            "protocol raft\nfailures crash-stop\nat 1ms crash n1\nat 2ms restart n1\nend 1s\n",
+            Unknown,
+        ),
         ("protocol echo\nnever leader\nend 1s\n", Unknown),
         // A client may put any value into a key.
         (

@@ -89,7 +89,7 @@ async function play(text: string, program: string) {
   engine.seek(engine.end() ?? 0);
   const [checks, goals, violation] = [engine.checks(), engine.goals(), engine.violation()];
   engine.free();
-  const open = checks.find(({ state }) => state !== "holds");
+  const open = checks.find(({ status }) => status !== "holds" && status !== "not judged");
   return {
     isPassed: goals.some(({ reached }) => reached !== undefined),
     verdict: violation?.statement ?? open?.detail ?? "every check holds",

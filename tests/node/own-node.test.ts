@@ -28,7 +28,7 @@ const PARTITIONED = "set workload broadcast\nset rate 10\nat 1s partition n0 | n
 
 function finish(run: Run): string[] {
   while (run.advance() === "violated");
-  return run.verdicts.map(({ state }) => state);
+  return run.verdicts.map(({ status }) => status);
 }
 
 test("a broadcast survives a partition only if it retries", async () => {

@@ -34,12 +34,12 @@ function playToEnd(engine: Run): void {
 /** An expected violation is met when it happens, and every other expectation by the end. */
 function playAndJudge(engine: Run): void {
   if (engine.advance(engine.end() ?? 0) === VIOLATED) {
-    const met = checksOf(engine).filter(({ state }) => state === "holds");
+    const met = checksOf(engine).filter(({ status }) => status === "holds");
     expect(met.filter(({ plain }) => plain.startsWith("expect violated"))).not.toEqual([]);
   }
   playToEnd(engine);
-  const fails = ({ formal, state, expected }: CheckView): boolean =>
-    formal === "" ? state !== "holds" && engine.ended() : state === "violated" && !expected;
+  const fails = ({ formal, status, expected }: CheckView): boolean =>
+    formal === "" ? status !== "holds" && engine.ended() : status === "violated" && !expected;
   expect(checksOf(engine).filter(fails)).toEqual([]);
 }
 

@@ -105,7 +105,7 @@ fn with_crash_stop_a_node_never_restarts() {
         (line.state, line.reason.as_str()),
         (LineState::Skipped, "under crash-stop failures, a crashed node stays down")
     );
-    assert!(run.without_effect().is_empty(), "it is meant to have none");
+    assert_eq!(run.without_effect().len(), 1);
     play(&format!("{text}failures crash-recovery\nexpect n1 status up\n"));
 }
 

@@ -88,7 +88,7 @@ function testsTemplate(
   const tests = checks.filter(isTest);
   if (tests.length === 0) return nothing;
   const met = tests.filter((check) => check.status === "holds").length;
-  return html`<details class="tests" ?open=${tests.some(({ state }) => state === "violated")}>
+  return html`<details class="tests" ?open=${tests.some(({ status }) => status === "violated")}>
     <summary>${texts.expectationsMet(met, tests.length)}</summary>
     <ul>
       ${tests.map((check) => checkTemplate(deps, check))}

@@ -15,7 +15,7 @@ use crate::shared::status::{Judged, Status, judged};
 use happens_before::design::answers::{Inquiry, Report, Source};
 use happens_before::language::Span;
 use happens_before::measure::SAMPLE_US;
-use happens_before::run::Run;
+use happens_before::run::{Run, Verdict};
 use std::path::{Path, PathBuf};
 
 const FILE_NAME_BYTES_MAX: usize = 120;
@@ -120,11 +120,12 @@ pub fn run(command: &Command) -> Status {
         Command::Why(what) => judged(explain(what, Inquiry::why)),
         Command::Remedies(what) => judged(explain(what, Inquiry::remedies)),
         Command::Failures { file, length, options } => judged(
-            read(file).and_then(|it| answer(Inquiry::failures(&it, *length), options, &[file])),
+            read_to_vary(file)
+                .and_then(|it| answer(Inquiry::failures(&it, *length), options, &[file])),
         ),
-        Command::Capacity { file, options } => {
-            judged(read(file).and_then(|it| answer(Inquiry::capacity(&it), options, &[file])))
-        }
+        Command::Capacity { file, options } => judged(
+            read_to_vary(file).and_then(|it| answer(Inquiry::capacity(&it), options, &[file])),
+        ),
         Command::Compare { file, other, options } => judged(compare(file, other, options)),
         Command::Measure(arguments) => measure::run(arguments).unwrap_or_else(|status| status),
         Command::Trace(arguments) => trace::run(arguments).unwrap_or_else(|status| status),
@@ -153,7 +154,8 @@ pub fn compare(file: &Path, other: &Path, options: &Options) -> Judged {
         eprintln!("error: only one of the two designs can come from standard input");
         return Err(Status::Unreadable);
     }
-    let (Ok(first), Ok(second)) = (read(file), read(other)) else { return Err(Status::Unreadable) };
+    let (first, second) = (read_to_vary(file), read_to_vary(other));
+    let (first, second) = (first?, second?);
     let names = [file, other].map(|path| match path.file_name() {
         _ if is_standard(path) => "standard input".into(),
         Some(name) if file.file_name() != other.file_name() => name.to_string_lossy(),
@@ -163,14 +165,29 @@ pub fn compare(file: &Path, other: &Path, options: &Options) -> Judged {
 }
 
 fn read(file: &Path) -> Result<Source, Status> {
+    read_with_mistakes(file).map(|(source, _)| source)
+}
+
+/// Reads a design for a question that plays other runs than its own, and so would hide its mistakes.
+fn read_to_vary(file: &Path) -> Result<Source, Status> {
+    let (source, mistakes) = read_with_mistakes(file)?;
+    for it in &mistakes {
+        eprintln!("error: {}: line {} has no effect: {}", file.display(), it.line, it.reason());
+    }
+    if mistakes.is_empty() { Ok(source) } else { Err(Status::Unknown) }
+}
+
+fn read_with_mistakes(file: &Path) -> Result<(Source, Vec<Verdict>), Status> {
     let text = input::read_scenario(file).ok_or(Status::Unreadable)?;
-    for (line, why) in Run::new(&text).iter().flat_map(Run::design_warnings) {
+    let run = Run::new(&text);
+    for (line, why) in run.iter().flat_map(Run::design_warnings) {
         eprintln!("warning: {}: line {line}: {why}", file.display());
     }
-    Source::new(&text).map_err(|errors| {
+    let source = Source::new(&text).map_err(|errors| {
         errors::complain(&errors, &text, &file.display().to_string());
         Status::Unreadable
-    })
+    })?;
+    Ok((source, run.map_or_default(|run| run.mistakes())))
 }
 
 fn answer(mut inquiry: Inquiry, options: &Options, inputs: &[&Path]) -> Judged {

@@ -21,6 +21,8 @@ use alloc::vec::Vec;
 
 /// It may take as many steps as the run itself, and this many more.
 const EXTRA_STEPS: u64 = 50_000;
+/// A part that stays paused holds its work for ever without a step, so the time has a limit too.
+const EXTRA_US: u64 = 3_600 * SECOND_US;
 
 /// What has become of a run's unfinished work.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -74,10 +76,12 @@ impl Draining {
             } else if world.next_time().is_some_and(|us| us <= self.until_us) {
                 world.step();
                 world.kernel.out.clear();
-            } else if self.has_worked(world) {
-                self.until_us += self.quiet_us;
-            } else {
+            } else if !self.has_worked(world) {
                 return Some(self.result(world, self.until_us, gauges, false));
+            } else if self.until_us > self.end_us + EXTRA_US {
+                return Some(self.result(world, self.until_us, gauges, true));
+            } else {
+                self.until_us += self.quiet_us;
             }
         }
         None

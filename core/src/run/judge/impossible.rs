@@ -2,14 +2,15 @@
 //! example is `never n1 state primary` under Raft, whose leader is not called that.
 
 use super::condition::Condition;
-use super::properties::field_text;
-use crate::declare::{Declaration, Family};
-use crate::language::{Action, FieldValue, Kind, NodeName, Property, Scenario, listed};
+use super::properties::{field_text, threshold};
+use crate::declare::Family;
+use crate::language::{Action, FieldValue, Kind, NodeName, Property, Scenario, Total, listed};
 use crate::run::explain::inspect::STATUS_WORDS;
 use crate::world::World;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_sim::design::{Threshold, Unit};
 
 /// What a field of any kind may show when it has no proper value.
 const ABSENT: [&str; 11] =
@@ -29,15 +30,20 @@ pub(super) enum Fallibility {
 
 impl Fallibility {
     /// What the scenario says about a line before it runs.
-    pub fn of(
-        condition: &Condition,
-        scenario: &Scenario,
-        declaration: &Declaration,
-    ) -> Fallibility {
+    pub fn of(condition: &Condition, scenario: &Scenario, world: &World) -> Fallibility {
+        let (kernel, declaration) = (&world.kernel, world.members.declaration());
         let has_leaders = declaration.states.iter().any(|it| it.family == Family::Leads);
+        let has_clients = kernel.ids().any(|id| kernel.is_client(id));
         match demand(condition) {
             Some((Property::NoLeader, true) | (Property::Leader(_), false)) if !has_leaders => {
                 Fallibility::Infallible(format!("{} has no leader in any run", declaration.title))
+            }
+            Some((
+                Property::Answered(_) | Property::Total(Total::Answered | Total::Refused, _),
+                _,
+            )) if !has_clients => Fallibility::Infallible("the scenario has no client".into()),
+            Some((property, wanted)) if let Some(why) = limit_of_range(property, wanted, world) => {
+                Fallibility::Infallible(why.into())
             }
             _ if ruled_out(condition).is_some_and(|(.., value)| !may_write(scenario, value)) => {
                 Fallibility::Unseen
@@ -68,6 +74,29 @@ fn demand(condition: &Condition) -> Option<(&Property, bool)> {
     match condition {
         Condition::Always(property, wanted) => Some((property, *wanted)),
         _ => Some((condition.property().filter(|_| !condition.is_goal())?, true)),
+    }
+}
+
+/// Why a count or a measurement always keeps within the bound that a line sets, if it does.
+fn limit_of_range(property: &Property, wanted: bool, world: &World) -> Option<&'static str> {
+    let (operator, is_zero, is_all) = match (threshold(property, world), property) {
+        (Some(Threshold { operator, value, metric, .. }), _) => {
+            (operator, value == 0, metric.unit() == Unit::Share && value >= 1_000_000)
+        }
+        (_, Property::Total(_, it) | Property::Messages(_, it)) => {
+            let text = &*it.operand.text;
+            (
+                it.operator,
+                text.trim_end_matches(|it: char| !it.is_ascii_digit()) == "0",
+                text == "100%",
+            )
+        }
+        _ => return None,
+    };
+    match (operator, wanted) {
+        (">=", true) | ("<", false) if is_zero => Some("the value is never below 0"),
+        ("<=", true) | (">", false) if is_all => Some("the value is never above 100%"),
+        _ => None,
     }
 }
 

@@ -174,7 +174,7 @@ impl Judge {
             items.push(Item {
                 line,
                 check: condition.check(declaration),
-                fallibility: Fallibility::of(&condition, scenario, declaration),
+                fallibility: Fallibility::of(&condition, scenario, world),
                 condition,
                 text,
                 decided,

@@ -9,7 +9,7 @@ use crate::view::Status;
 use crate::world::World;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use happens_before_sim::design::{Period, Threshold};
+use happens_before_sim::design::{Design, Metric, PartKind, Period, Threshold};
 
 /// Whether a property holds now. `progress` counts only what has happened from `since_us` on.
 pub(in crate::run) fn holds(
@@ -34,6 +34,9 @@ pub(in crate::run) fn holds(
         Property::Leader(None) => servers.any(leads),
         Property::Leader(Some(name)) => world.kernel.find(name).is_some_and(leads),
         Property::NoLeader => !servers.any(leads),
+        // "At least none" would be true of every run.
+        Property::Committed(0) => world.members.committed() == 0,
+        Property::Answered(0) => answered(world) == 0,
         Property::Committed(index) => world.members.committed() >= *index,
         Property::Progress => world.progressed(since_us),
         Property::Answered(minimum) => answered(world) >= *minimum,
@@ -98,7 +101,21 @@ fn measured(threshold: &Threshold, now_us: u64, world: &World) -> Result<u64, St
     {
         return Err(alloc::format!("the period is not over at {}", Span(now_us)));
     }
-    let value = world.members.measure_design(world, now_us, (subject, metric), period);
+    let read = |metric| world.members.measure_design(world, now_us, (subject, metric), period);
+    let has =
+        |is_it: fn(&Design) -> bool| world.kernel.roster().is_some_and(|it| is_it(it.design()));
+    // A count of mishaps shows nothing where none could happen.
+    let had_chance = || match metric {
+        Metric::Errors
+        | Metric::Refused
+        | Metric::Timeouts
+        | Metric::Retries
+        | Metric::Incomplete => read(Metric::Requests) > Some(0),
+        Metric::Oversold | Metric::LostUpdates => has(|it| !it.tables.is_empty()),
+        Metric::DeadLetters => has(|it| it.parts.iter().any(|part| part.kind == PartKind::Queue)),
+        _ => true,
+    };
+    let value = read(metric).filter(|value| *value > 0 || had_chance());
     value.ok_or_else(|| "there was nothing to measure".to_string())
 }
 

@@ -119,13 +119,10 @@ impl Run {
             return None;
         }
         let compared = |it: &Comparison| (it.operator, it.operand.text.clone());
+        let at_least = |least: &u64| (if *least == 0 { "=" } else { ">=" }, least.to_string());
         let (node, name, (operator, wanted)) = match property {
-            Property::Answered(least) => {
-                (None, Total::Answered.word().into(), (">=", least.to_string()))
-            }
-            Property::Committed(least) => {
-                (None, Total::Committed.word().into(), (">=", least.to_string()))
-            }
+            Property::Answered(least) => (None, Total::Answered.word().into(), at_least(least)),
+            Property::Committed(least) => (None, Total::Committed.word().into(), at_least(least)),
             Property::Total(total, it) => (None, total.word().into(), compared(it)),
             Property::Messages(None, it) => (None, "messages".into(), compared(it)),
             Property::Messages(Some(kind), it) => (None, format!("messages {kind}"), compared(it)),

@@ -312,10 +312,6 @@ impl LineEffects {
         let names: Vec<String> = kernel.ids().map(|id| kernel.name_of(id)).collect();
         let skipped = self.executions.iter().filter_map(|execution| {
             let (why, node) = execution.skip?;
-            // A line that the timing or failure model forbids is meant to have no effect.
-            if [Skip::IsSynchronous, Skip::IsStopped].iter().any(|skip| *skip as u32 == why) {
-                return None;
-            }
             Some((line(execution.class, execution.rank)?, skip_reason(why, node, &names)))
         });
         let unused = kernel.fates.iter().filter(|fate| !fate.used).filter_map(|fate| {

@@ -17,7 +17,7 @@ describe("a test in Rust", () => {
     expect(cargoTest(TESTED)).toMatchInlineSnapshot(`
       "// In Cargo.toml, under [dev-dependencies]:
       // happens-before = { path = "PATH/TO/YOUR/CLONE/core" }
-      use happens_before::run::Run;
+      use happens_before::run::{Conclusion, Run};
 
       const SCENARIO: &str = r#"scenario "The leader dies mid-write"
       protocol raft
@@ -28,9 +28,9 @@ describe("a test in Rust", () => {
           let mut run = Run::new(SCENARIO).expect("the scenario should parse");
           run.seek(1_234_567); // µs
           assert_eq!(run.digest(), "0123456789abcdef", "the run differs from the one in the playground");
-          for verdict in run.finish() {
-              assert!(!verdict.fails, "{}: {}", verdict.plain, verdict.detail);
-          }
+          run.finish();
+          let claims = run.claims();
+          assert_eq!(claims.conclusion(), Conclusion::Holds, "{claims}");
       }
       "
     `);

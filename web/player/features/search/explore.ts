@@ -239,7 +239,9 @@ export class Exploration {
 
   get #isUnknown(): boolean {
     const { notJudged, unknownSeeds } = this.#gaps;
-    return unknownSeeds > 0 || notJudged.some(isInvariant) || (this.#isStopped() && this.#tried === 0);
+    return (
+      unknownSeeds > 0 || notJudged.some(isInvariant) || (this.#isStopped() && this.#tried === 0)
+    );
   }
 
   #openTemplate(): TemplateResult {

@@ -39,10 +39,22 @@ impl<'a> Readings<'a> {
 
     pub fn measure(&self, subject: Subject, metric: Metric, period: Period) -> Option<u64> {
         let window = self.window(period).filter(|_| self.plan.design.measures(subject, metric))?;
-        let now_us = self.view.now_us();
-        let counts_open = period != Period::Recent && window.end_us == now_us;
-        let open_us = if counts_open { self.open_since_us(subject) } else { Vec::new() };
-        let ages_us = open_us.into_iter().map(|began_us| now_us - began_us);
+        let open_us = match period {
+            Period::Recent => Vec::new(),
+            _ if window.end_us == self.view.now_us() => self.open_since_us(subject),
+            _ if window.length_us() <= HANGING_US => Vec::new(),
+            // A period that is over answers for the requests that began in it.
+            _ => {
+                let ended =
+                    self.watch.ledger.account(subject, self.plan)?.slow_after(window.end_us);
+                let within_us = window.end_us - window.length_us()..window.end_us;
+                ended
+                    .chain(self.open_since_us(subject))
+                    .filter(|it| within_us.contains(it))
+                    .collect()
+            }
+        };
+        let ages_us = open_us.into_iter().map(|began_us| window.end_us - began_us);
         self.watch.ledger.measure(subject, metric, &window, ages_us, self.plan)
     }
 

@@ -256,8 +256,8 @@ fn of_protocol(offer: &Offer, declaration: &Declaration, add: &mut impl FnMut(&s
         Offer::Property => {
             add("leader", "Some server is the leader.");
             add("no leader", "No server is the leader.");
-            add("committed", "At least this many log entries are committed.");
-            add("answered", "At least this many operations have been answered.");
+            add("committed", "At least this many log entries are committed. With 0, none is.");
+            add("answered", "At least this many operations have been answered. With 0, none has.");
             add(MESSAGES, "Compares the number of messages sent, in total or of one type.");
             add("progress", "A request that began after the event has been answered.");
             checks("", declaration, add);

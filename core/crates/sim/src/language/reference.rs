@@ -420,8 +420,18 @@ pub const PROPERTIES: &[Meaning] = &[
         "",
     ),
     entry("no leader", &["no leader"], "No server is the leader.", ""),
-    entry("committed", &["committed 5"], "At least this many log entries are committed.", ""),
-    entry("answered", &["answered 10"], "At least this many operations have been answered.", ""),
+    entry(
+        "committed",
+        &["committed 5"],
+        "At least this many log entries are committed. With 0, none is.",
+        "",
+    ),
+    entry(
+        "answered",
+        &["answered 10"],
+        "At least this many operations have been answered. With 0, none has.",
+        "",
+    ),
     entry(
         "progress",
         &["progress within 2s of core"],

@@ -1,7 +1,7 @@
 //! The measurements of the whole system, of each part and of each call.
 
 use super::series::{Count, Level, Series, Tally, Window};
-use crate::kit::{NodeId, Vec, secs};
+use crate::kit::{Chunked, NodeId, Vec, secs};
 use crate::system::declare::Config;
 use crate::system::message::Outcome;
 use crate::system::plan::{PartPlan, Plan};
@@ -17,6 +17,8 @@ pub struct Account {
     waiting: Level,
     instances: Level,
     entries: Level,
+    /// When each request began and ended that took long enough to hang.
+    slow_us: Chunked<(u64, u64)>,
 }
 
 #[derive(Clone, Default)]
@@ -91,6 +93,15 @@ impl Ledger {
     }
 
     #[inline]
+    fn end(&mut self, accounts: &[usize], outcome: Outcome, began_us: u64, now_us: u64) {
+        let latency_us = now_us.saturating_sub(began_us);
+        self.update(accounts, now_us, |it| it.end(outcome, latency_us));
+        if latency_us > HANGING_US {
+            accounts.iter().for_each(|&it| self.accounts[it].slow_us.push((began_us, now_us)));
+        }
+    }
+
+    #[inline]
     pub fn record(&mut self, node: NodeId, report: &Report, plan: &Plan, now_us: u64) {
         let (own, part) = (self.of_node(node, plan), plan.part_of(node));
         match *report {
@@ -99,9 +110,8 @@ impl Ledger {
                 self.update(&accounts, now_us, |it| it.begin(false));
             }
             Report::Ended { request, outcome, .. } => {
-                let latency_us = now_us.saturating_sub(request.stamp.began_us());
                 let accounts = [own, WHOLE, of_type(request.request_type, plan)];
-                self.update(&accounts, now_us, |it| it.end(outcome, latency_us));
+                self.end(&accounts, outcome, request.stamp.began_us(), now_us);
             }
             Report::Arrived(ticket) => {
                 self.update(&[own], now_us, |it| it.begin(ticket.request.is_retry))
@@ -110,7 +120,7 @@ impl Ledger {
                 self.update(&[own], now_us, |it| it.add(Count::WorkUs, time_us))
             }
             Report::Answered(ticket, outcome, _) => {
-                self.update(&[own], now_us, |it| it.end(outcome, now_us - ticket.arrived_us));
+                self.end(&[own], outcome, ticket.arrived_us, now_us);
             }
             Report::Sent { attempt, .. } if attempt.to.is_some() => {
                 let is_retry = attempt.request.is_retry;
@@ -123,14 +133,13 @@ impl Ledger {
             }
             Report::Returned { attempt, outcome, .. } => {
                 let link = of_link(attempt.link, plan);
-                let end = |it: &mut Tally| it.end(outcome, now_us - attempt.sent_us);
-                self.update(&[link], now_us, end);
+                self.end(&[link], outcome, attempt.sent_us, now_us);
                 // A node that was down cannot report the requests that it has failed.
                 if outcome == Outcome::Timeout
                     && let Some(to) = attempt.to
                     && self.up_since_us[to.index()] > attempt.sent_us
                 {
-                    self.update(&[self.of_node(to, plan)], now_us, end);
+                    self.end(&[self.of_node(to, plan)], outcome, attempt.sent_us, now_us);
                 }
             }
             Report::Lookup { is_hit } => self.update(&[own], now_us, |it| {
@@ -224,8 +233,8 @@ impl Ledger {
         self.up_since_us[node.index()] = u64::MAX;
     }
 
-    /// `ages_us` belong to the subject's open requests. Those that hang count as
-    /// timeouts, or else a long timeout would hide an outage at the end of a run.
+    /// `ages_us` belong to the subject's requests that are open at the end of the window. Those that
+    /// hang count as timeouts, or else a long timeout would hide an outage.
     pub fn measure(
         &self,
         subject: Subject,
@@ -309,6 +318,11 @@ impl Ledger {
 }
 
 impl Account {
+    /// When each slow request began that has ended only after this time.
+    pub fn slow_after(&self, time_us: u64) -> impl Iterator<Item = u64> {
+        self.slow_us.iter_from(self.slow_us.partition_point(|it| it.1 < time_us)).map(|it| it.0)
+    }
+
     fn replace(&mut self, old: Occupancy, new: Occupancy, now_us: u64) {
         self.busy.replace(old.busy, new.busy, now_us);
         self.workers.replace(old.workers, new.workers, now_us);
@@ -324,5 +338,6 @@ impl Account {
             + self.waiting.heap_size(later.map(|it| &it.waiting))
             + self.instances.heap_size(later.map(|it| &it.instances))
             + self.entries.heap_size(later.map(|it| &it.entries))
+            + self.slow_us.weight(later.map(|it| &it.slow_us), |_| 0)
     }
 }
