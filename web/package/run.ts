@@ -211,8 +211,8 @@ export class Run {
     return asked(() => this.#engine.measurements(true));
   }
 
-  /** Runs up to a time, by default the scenario's end. Without an `end` line that is 10 s, or 5 s
-   * after a later line. It stops at a violation, and continues when called again. */
+  /** Runs up to a time, by default the scenario's end. Without an `end` line that is 10 s, or longer
+   * if a line needs time to settle. It stops at a violation, and continues when called again. */
   advance(until: number = asked(() => this.#engine.length())): Stop {
     checkTime(until);
     for (;;) {
