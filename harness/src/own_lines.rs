@@ -2,6 +2,7 @@
 //! its effect, in some run. The lines that the harness generates need not.
 
 use crate::{Harness, Tally};
+use happens_before::check::Judgement;
 use happens_before::declare::{CheckInfo, CheckKind};
 use happens_before::run::{Claim, ClaimKind, ClaimStatus, Conclusion, Run};
 use happens_before::world::Protocol;
@@ -39,18 +40,21 @@ impl<P: Protocol> Harness<P> {
         run.claims().iter().filter_map(own).collect()
     }
 
-    /// The checks of a user's own protocol, which the generated runs must exercise. A directed scenario
+    /// The checks of a user's own protocol that say what they have examined, which the generated runs
+    /// must exercise. A directed scenario
     /// need not, and every protocol has the checks of linearizability and of assertions by default.
     fn own_checks(&self, run: &Run) -> Vec<&'static str> {
         if self.scenario.is_some() || type_name::<P>().starts_with("happens_before_") {
             return Vec::new();
         }
         let off = run.switched_off();
-        let is_own = |check: &&CheckInfo| {
-            !matches!(check.kind(), CheckKind::Linearizability | CheckKind::Assertions)
+        let is_own = |(index, check): &(u8, &CheckInfo)| {
+            let judgement = run.world().last_judgement(*index);
+            matches!(judgement, Judgement::Holds(_) | Judgement::NotJudged(_))
+                && !matches!(check.kind(), CheckKind::Linearizability | CheckKind::Assertions)
                 && off.iter().all(|it| it.plain != check.plain)
         };
-        P::DECLARATION.checks.iter().filter(is_own).map(|check| check.plain).collect()
+        (0..).zip(P::DECLARATION.checks).filter(is_own).map(|(_, check)| check.plain).collect()
     }
 }
 

@@ -27,7 +27,8 @@
 //! An invariant is a closure over the servers ([`Harness::always`](crate::Harness::always)), or a
 //! [`Checker`](happens_before::check::Checker) if it must see every effect. A checker's invariant holds
 //! only if [`Protocol::judgement`](happens_before::world::Protocol::judgement) says what it has
-//! examined. If none of the generated runs judges it, the test fails.
+//! examined. If it says in every generated run that it had nothing to examine, the test fails.
+//! If it does not say, the harness only prints a note.
 //!
 //! Linearizability is checked if the declaration's checks have a row made by
 //! [`CheckInfo::linearizable`](happens_before::declare::CheckInfo::linearizable), as the default ones do.

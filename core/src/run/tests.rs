@@ -327,7 +327,7 @@ fn a_line_whose_time_never_comes_has_no_effect() {
     let mut run = Run::new(text).expect("parses");
     run.finish();
     let lines: Vec<u32> = run.without_effect().iter().map(|(line, _)| *line).collect();
-    assert_eq!(lines, [2, 3], "what a synchronous system forbids is meant to have none");
+    assert_eq!(lines, [2, 3, 4, 6], "a synchronous system forbids the pause and the partition");
     let forbidden = run.applied_actions().pop().expect("it is told");
     assert!(forbidden.note.starts_with("no effect: a synchronous system"), "{forbidden:?}");
 }

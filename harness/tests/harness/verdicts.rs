@@ -101,7 +101,7 @@ fn a_line_about_nothing_is_not_judged() {
         "always counted",
         "expect counted at 500ms",
         "expect counted within 100ms of restart",
-        "expect answered 1 within 100ms of crash",
+        "expect n1 status up within 100ms of crash",
     ] {
         let line = verdict(&finished(&format!("end 1s\n{line}")), line);
         assert_eq!((line.status(), line.fails), (VerdictStatus::NotJudged, false), "{line:?}");

@@ -47,7 +47,7 @@ impl Played<'_> {
                 for (word, is_injected) in self.injected(line, chaos, until_us) {
                     let word = word.map_or_default(|word| format!(" {word}"));
                     let why = format!(
-                        "chaos injects no{word} fault in this run; raise the intensity or give it more time"
+                        "chaos injects no{word} fault in this run; it may need more intensity, time or nodes"
                     );
                     let name = format!("chaos{word}");
                     match is_injected {

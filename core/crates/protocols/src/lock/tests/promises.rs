@@ -36,7 +36,7 @@ fn every_check_can_fail() {
 fn a_dead_clients_lock_is_freed_only_with_leases() {
     let without = catalogue("lock-of-the-dead");
     assert_eq!(play(without).world().members.history_status().answers, 0);
-    let with = without.replace("set leases off\n", "");
+    let with = without.replace("set leases off\n", "").replace("expect answered 0\n", "");
     assert_eq!(play(&with).world().members.history_status().answers, 1);
 }
 

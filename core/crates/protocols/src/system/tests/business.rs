@@ -183,7 +183,7 @@ fn a_poison_message_is_retried_until_it_is_a_dead_letter() {
     passes(&base, "expect dead-letters = 0; expect worker errors > 50 from 4s to 5s");
     let run = passes(
         &base,
-        "set jobs max-deliveries 3; expect worker errors = 0 from 4s to 5s; expect dead-letters > 8",
+        "set jobs max-deliveries 3; expect worker requests = 0 from 4s to 5s; expect dead-letters > 8",
     );
     assert_eq!(whole(&run, Metric::Retries), 2 * whole(&run, Metric::DeadLetters));
 }
