@@ -386,7 +386,7 @@ fn what_no_request_exercised_is_not_called_safe() {
     assert_eq!(found.not_exercised, ["spare"]);
     assert_says(&report, "which leaves out spare");
     let (report, _) =
-        failures(&design, "set app errors 60%\nexpect p99 < 5s\nexpect availability >= 0%");
+        failures(&design, "set app errors 60%\nexpect p99 < 5s\nexpect availability >= 1%");
     assert_ne!(report.status, Conclusion::Holds, "{report:?}");
 }
 
