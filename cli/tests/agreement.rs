@@ -123,6 +123,10 @@ fn the_tools_agree_on_checks_that_are_not_promised_and_on_lines_without_a_subjec
             "protocol raft\nfailures crash-stop\nat 1ms crash n1\nat 2ms restart n1\nend 1s\n",
             Unknown,
         ),
+        (
+            "protocol retries\nclient c1\nset rate 20\nexpect success-rate <= 100%\nend 1s\n",
+            Unknown,
+        ),
         ("protocol echo\nnever leader\nend 1s\n", Unknown),
         // A client may put any value into a key.
         (

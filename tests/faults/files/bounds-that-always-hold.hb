@@ -7,4 +7,4 @@ on app view: get db
 set u rate 10
 end 1s
 expect availability >= 0%
-expect app utilisation <= 100%
+expect error-rate <= 100%

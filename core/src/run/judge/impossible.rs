@@ -5,12 +5,13 @@ use super::condition::Condition;
 use super::properties::{field_text, threshold};
 use crate::declare::Family;
 use crate::language::{Action, FieldValue, Kind, NodeName, Property, Scenario, Total, listed};
+use crate::measure::Measure;
 use crate::run::explain::inspect::STATUS_WORDS;
 use crate::world::World;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use happens_before_sim::design::{Threshold, Unit};
+use happens_before_sim::design::{Metric, Threshold, Unit};
 
 /// What a field of any kind may show when it has no proper value.
 const ABSENT: [&str; 11] =
@@ -81,14 +82,17 @@ fn demand(condition: &Condition) -> Option<(&Property, bool)> {
 fn limit_of_range(property: &Property, wanted: bool, world: &World) -> Option<&'static str> {
     let (operator, is_zero, is_all) = match (threshold(property, world), property) {
         (Some(Threshold { operator, value, metric, .. }), _) => {
-            (operator, value == 0, metric.unit() == Unit::Share && value >= 1_000_000)
+            // `utilisation <= 100%` has a use: it lifts the limit that a question about capacity adds.
+            let is_share = metric.unit() == Unit::Share && metric != Metric::Utilisation;
+            (operator, value == 0, is_share && value >= 1_000_000)
         }
         (_, Property::Total(_, it) | Property::Messages(_, it)) => {
             let text = &*it.operand.text;
             (
                 it.operator,
                 text.trim_end_matches(|it: char| !it.is_ascii_digit()) == "0",
-                text == "100%",
+                matches!(property, Property::Total(Total::Measured(Measure::SuccessRate), _))
+                    && text == "100",
             )
         }
         _ => return None,

@@ -83,7 +83,7 @@ fn capacity_is_workers_over_service_time_from_below_and_from_above() {
     for (rate, status) in [(20, Conclusion::Holds), (170, Conclusion::Violated)] {
         let (report, _) = capacity(
             SERVICE,
-            &format!("set shoppers rate {rate}\nexpect p99 < 60ms\nexpect app instances <= 1"),
+            &format!("set shoppers rate {rate}\nexpect p99 < 60ms\nexpect app utilisation <= 100%"),
         );
         assert_eq!(
             report.headline,
@@ -165,7 +165,7 @@ fn a_growing_backlog_does_not_count_as_capacity() {
 #[test]
 fn quick_refusals_do_not_count_as_capacity() {
     let (report, found) =
-        capacity(SERVICE, "set app queue 1\nexpect app instances <= 1\nexpect p99 < 1s");
+        capacity(SERVICE, "set app queue 1\nexpect app utilisation <= 100%\nexpect p99 < 1s");
     assert_eq!(found.capacity.map(|it| it.rate), Some(50));
     assert_says(&report, "“expect availability >= 99%”");
 }
