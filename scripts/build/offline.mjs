@@ -11,14 +11,19 @@ import { ROOT } from "../lib/stages.mjs";
 
 const WORKER = join(ROOT, "web/site/offline/service-worker.ts");
 
-/** Fetched ahead, with what they import: the engines, their scenarios, what stepping through a run
- * and editing it load, and the page that says what is saved. */
-const AHEAD = ["full_engine.js", "catalogue.js", "story.js", "share.js", "about.js"]
-  .map((name) => `assets/${name}`)
-  .concat("player/assets/happens_before_bg.wasm.gz", "player/assets/full_engine_bg.wasm.gz");
+/** Fetched ahead: every script and style, so that no part of a page that has been used is missing, and the
+ * engines of the built-in protocols and of the history checker. */
+const AHEAD =
+  /^assets\/.*\.(?:js|css)$|^(?:player\/)?assets\/(?:happens_before|full_engine|checker)_bg\./;
 
-/** The lessons' own pages repeat the course for search engines and links, so they are not saved. */
-const FOR_CRAWLERS = /^(?:lessons\/|sitemap\.xml$)/;
+/** Only search engines and link previews ask for these. */
+const FOR_CRAWLERS = /^(?:lessons\/.*\.png|sitemap\.xml)$/;
+
+/** A page that has no script of its own saves itself with this, if it is the first of a visit. */
+const SAVES_ITSELF = `<script type="module">const workers = navigator.serviceWorker;
+if (workers && !workers.controller) workers.register("../sw.js").then(() => workers.ready).then(({ active }) =>
+active.postMessage({ kind: "keep", visited: [location.href, ...[...document.images].map(({ src }) => src)] }), () => {});</script>`;
+const WITHOUT_SCRIPT = /^(?:lessons|simplifications)\//;
 
 /** @param {string | Buffer} content */
 const hashOf = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
@@ -38,7 +43,10 @@ function stamp(folder, contents) {
   const id = hashOf([...contents].map(([path, content]) => `${path} ${hashOf(content)}`).join());
   for (const [path, content] of contents) {
     if (!path.endsWith(".html")) continue;
-    const html = String(content).replace("<head>", `<head><meta name="build" content="${id}" />`);
+    const script = WITHOUT_SCRIPT.test(path) ? SAVES_ITSELF : "";
+    const html = String(content)
+      .replace("<head>", `<head><meta name="build" content="${id}" />`)
+      .replace("</body>", `${script}</body>`);
     if (!html.includes(id)) throw new Error(`${path} has no <head> for the id of the build.`);
     contents.set(path, Buffer.from(html));
     writeFileSync(join(folder, path), html);
@@ -55,7 +63,7 @@ function filesOf(contents, bundle, id) {
     const imports =
       part?.type === "chunk" ? [...part.imports, ...(part.viteMetadata?.importedCss ?? [])] : [];
     const isShell = path === PAGE || (isHashed(path) && page.includes(path));
-    const role = isShell ? "shell" : AHEAD.includes(stemOf(path)) ? "ahead" : undefined;
+    const role = isShell ? "shell" : AHEAD.test(stemOf(path)) ? "ahead" : undefined;
     return {
       path,
       bytes: gzipSync(content).length,

@@ -6,7 +6,6 @@ import { durationUs, findLine } from "../../web/shared/scenario-line.js";
 import { protocolIn } from "../../web/shared/scenario-source.js";
 
 const SCENARIO = new URL("../../web/site/guides/home.hb", import.meta.url);
-const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
 
 /** The player's own limit, in web/player/features/input/main-actions.ts. */
 const BUTTONS = 2;
@@ -51,7 +50,7 @@ export async function poster() {
     events: spoken
       .map(({ time, text }) => `<li>${(time / 1e6).toFixed(3)} s: ${escaped(text)}</li>`)
       .join(""),
-    wide: `<style>${readFileSync(STYLE, "utf8")}</style>${figure(engine, WIDE)}`,
+    wide: figure(engine, WIDE),
     phone: figure(engine, PHONE),
   };
 }

@@ -1,6 +1,7 @@
 // Saved designs: nothing that the user opens, watches or deletes loses one, nor does storage that fails.
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
+import { choose as chooseFile, fileOf } from "./files.js";
 import { chooseFromMore, openPage, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
@@ -42,6 +43,7 @@ test("a design is saved, renamed, duplicated, exported, deleted and brought back
   await expect(button(page, "saved in this browser")).toBeVisible();
   await title(page).fill(name);
   await page.keyboard.press("Enter");
+  await expect(page).toHaveTitle(`${name} · Happens-Before`);
   await choose(page, name, "Duplicate");
   await expect(names(page)).toHaveText([`${name} (copy)`, name]);
   await title(page).fill(`${name} (copy)`);
@@ -57,6 +59,7 @@ test("a design is saved, renamed, duplicated, exported, deleted and brought back
   await choose(page, name, "Delete");
   expect(await stored(page)).toHaveLength(1);
   await button(page, `Undo deleting ${name}`).click();
+  await expect(names(page)).toHaveCount(2);
   await open(page, "./#leader-dies");
   await chooseFromMore(page, "Design$");
   await expect(title(page)).toHaveValue(name);
@@ -65,6 +68,26 @@ test("a design is saved, renamed, duplicated, exported, deleted and brought back
   await choose(page, `${name} (copy)`, "Rename");
   await expect(title(page)).toHaveValue(`${name} (copy)`);
   await expect(title(page)).toBeFocused();
+  await page.keyboard.type("Other");
+  await expect(title(page)).toHaveValue("Other");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Tab");
+  await expect(title(page)).toHaveValue(`${name} (copy)`);
+});
+
+test("imported designs are kept, each once", async ({ page }) => {
+  const design = readFileSync("tests/stored/design-1/basic.hb", "utf8").replace(
+    /^scenario.*\n/m,
+    "",
+  );
+  await open(page);
+  for (const name of ["One", "Two", "One"]) {
+    await chooseFile(page, "Import a design…", fileOf("a.hb", `scenario "${name}"\n${design}`));
+    await expect(title(page)).toHaveValue(name);
+  }
+  await page.goto("about:blank");
+  await open(page);
+  await expect(names(page)).toHaveText(["Two", "One"]);
 });
 
 test("opening another design keeps yours, and can be undone @long", async ({ page }) => {
@@ -139,7 +162,7 @@ test("full storage is reported, and deleting a damaged entry makes room @long", 
   });
   await open(page);
   await add(page, "Database");
-  await expect(page.locator(".toast")).toContainText("storage is full or blocked");
+  await expect(page.getByRole("alert")).toContainText("storage is full or switched off");
   await expect(names(page)).toHaveText(["My system", "Damaged design"]);
   await choose(page, "Damaged design", "Delete");
   await expect(button(page, "saved in this browser")).toBeAttached();

@@ -2,6 +2,7 @@
 // The choice of files and its failure paths have unit tests in web/site/offline/.
 import { expect, test as base } from "@playwright/test";
 import type { Page } from "@playwright/test";
+import { ADDRESSES, expectStyled } from "./addresses.js";
 import { Host } from "./host-of-builds.js";
 import { titleLink, openPage } from "./player.js";
 import type { Player } from "./player.js";
@@ -65,7 +66,7 @@ test("a first visit saves Raft and the full engine, and says what is not saved",
   await openPage(page, host.site);
   for (const name of [/full_engine_bg/, /full_engine-/, /catalogue-/])
     await expectSaved(page, name);
-  expect(host.sent.filter((path) => /stills|nodes_engine|checker|one-file/.test(path))).toEqual([]);
+  expect(host.sent.filter((path) => /stills|nodes_engine_bg|one-file/.test(path))).toEqual([]);
   expect(host.sent).toEqual([...new Set(host.sent)]);
 
   await host.setOffline(page, true);
@@ -76,13 +77,54 @@ test("a first visit saves Raft and the full engine, and says what is not saved",
   await expect(titleLink(page)).toContainText("queue");
   await expect.poll(() => player(page).evaluate((it: Player) => it.digest)).toHaveLength(16);
 
-  await goTo(page, "#course/pbft");
+  await goTo(page, "#own-node");
   await expect(notice(page)).toContainText("has not been saved in this browser");
-  await expect(page.getByRole("alert")).toContainText("could not be loaded");
   await host.setOffline(page, false);
-  await expect(page.getByRole("button", { name: "Continue" })).toBeVisible();
-  await expect.poll(() => scenarioOf(page)).toContain("protocol pbft");
+  await expect(page.getByRole("textbox", { name: "The node's JavaScript" })).toBeVisible();
   await expect(notice(page)).toHaveCount(0);
+});
+
+test("a lab's stage that has been opened works offline, and so does every other page @long", async ({
+  page,
+  host,
+}) => {
+  await openPage(page, `${host.site}#course/raft-lab-store/2`);
+  await expectSaved(page, /quickjs.*wasm\.gz/);
+  await goTo(page, "#about/offline");
+  await page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        navigator.serviceWorker.addEventListener(
+          "message",
+          ({ data }) => data.status?.isSaving === false && resolve(0),
+        );
+        document.dispatchEvent(new Event("visibilitychange"));
+      }),
+  );
+  await host.setOffline(page, true);
+  await page.goto("about:blank");
+  await openPage(page, `${host.site}#course/raft-lab-store/2`);
+  await page.getByRole("tab", { name: "Code" }).click();
+  await button(page, "Library").click();
+  await expect(page.getByRole("dialog")).toContainText("node.rpc");
+  await page.keyboard.press("Escape");
+  await button(page, "Test all seeds").click();
+  await expect(page.getByRole("region", { name: "Verdict" })).toContainText("Seed 1", SAVING);
+  for (const address of ADDRESSES) {
+    await page.goto("about:blank");
+    await page.goto(host.site + address);
+    await expectStyled(page, address);
+    await expect(notice(page)).toHaveCount(0);
+  }
+});
+
+test("a lesson's own page works offline after one visit", async ({ page, host }) => {
+  await page.goto(`${host.site}lessons/sagas.html`);
+  await expectSaved(page, /lessons\/sagas\.html/);
+  expect(host.sent.filter((path) => path.includes("full_engine"))).toEqual([]);
+  await host.setOffline(page, true);
+  await page.reload();
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("Sagas");
 });
 
 test("an update has a button on every page, and loses no work in any tab", async ({

@@ -34,8 +34,10 @@ test("only all seeds pass a stage, and the code goes on to the next stage and th
   await button(page, "Run").click();
   await expect(verdict(page)).toContainText("No check is violated");
   await expect(page.locator(".task.done")).toHaveCount(0);
-  await button(page, "Test all seeds").click();
+  await button(page, "Test all seeds").dblclick();
   await expect(verdict(page)).toContainText(/All \d+ seeds pass/);
+  await page.reload();
+  await expect(verdict(page)).toContainText("This code has passed all seeds.");
   await page.getByRole("tab", { name: "Lesson" }).click();
   await expect(lesson(page)).toContainText("1 of 1 done");
 

@@ -10,6 +10,7 @@ import { tasksOf, type CourseTask } from "../../web/site/course/claims.js";
 import { lessonsOf } from "../../web/site/course/library.js";
 import { isScored } from "../../web/site/course/model.js";
 import { axeViolations } from "./accessibility.js";
+import { choose, downloaded, fileOf } from "./files.js";
 import { openPage, PHONE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
@@ -37,12 +38,6 @@ const storedProgress = (page: Page) =>
     Object.keys(localStorage).filter((key) => /course|proof|goals|code/.test(key)),
   );
 
-const fileOf = (name: string, content: string | Uint8Array) => ({
-  name,
-  mimeType: "application/json",
-  buffer: Buffer.from(content),
-});
-
 const progressOf = (name: string, claims: object, code: object = {}) =>
   JSON.stringify({
     format: "happens-before progress",
@@ -52,22 +47,6 @@ const progressOf = (name: string, claims: object, code: object = {}) =>
     tasks: claims,
     code,
   });
-
-async function choose(page: Page, label: string, ...files: ReturnType<typeof fileOf>[]) {
-  const [chooser] = await Promise.all([
-    page.waitForEvent("filechooser"),
-    button(page, label).click(),
-  ]);
-  await chooser.setFiles(files);
-}
-
-async function downloaded(page: Page, label: string) {
-  const [download] = await Promise.all([
-    page.waitForEvent("download"),
-    button(page, label).click(),
-  ]);
-  return fileOf(download.suggestedFilename(), readFileSync(await download.path()));
-}
 
 /** Edits the scenario, as the editor does, and plays it to its end. */
 const answerWith = (page: Page, text: string) =>
@@ -115,7 +94,7 @@ test("a solved task is exported, imported elsewhere, and verified for the teache
 
   const other = await inFreshBrowser(browser, page.url());
   await choose(other, "Import progress", file);
-  await expect(other.getByRole("status")).toContainText("Added 1 task and 0 programs");
+  await expect(other.getByRole("status")).toContainText("added 1 task and 0 programs");
   expect((await storedProgress(other)).toSorted()).toEqual((await storedProgress(page)).toSorted());
   await other.getByRole("link", { name: /^For teachers:/ }).click();
   await choose(other, "Choose files", file);
@@ -124,33 +103,24 @@ test("a solved task is exported, imported elsewhere, and verified for the teache
   ).toBeVisible();
 });
 
-test("an import keeps this browser's code until the learner replaces it @long", async ({
-  page,
-}) => {
+test("an older file's code is kept beside this browser's @long", async ({ page }) => {
   const key = `${ECHO.lesson.name}/${ECHO.step.title}`;
-  const stored = () =>
-    page.evaluate((it) => localStorage.getItem(`happens-before.code.${it}`), key);
+  const withCode = (name: string, code: string) =>
+    fileOf(name, progressOf("Ada", {}, { [key]: code }));
   await page.goto("./#course");
   await choose(page, "Import progress", fileOf("notes.txt", "Hello"));
   await expect(page.getByRole("alert")).toContainText("“notes.txt” cannot be used. It is not a");
-  await choose(
-    page,
-    "Import progress",
-    fileOf("a.json", progressOf("Ada", {}, { [key]: "first();" })),
-  );
-  await expect.poll(stored).toBe("first();");
-  await choose(
-    page,
-    "Import progress",
-    fileOf("b.json", progressOf("Ada", {}, { [key]: "second();" })),
-  );
-  await expect(page.getByRole("status")).toContainText("different code for 1 step");
-  expect(await stored()).toBe("first();");
+  await choose(page, "Import progress", withCode("a.json", "first();"));
+  await expect(page.getByRole("status")).toContainText("0 tasks and 1 program");
+  await choose(page, "Import progress", withCode("b.json", "second();"));
+  await expect(page.getByRole("status")).toContainText("a later version of 1 program");
   await expectAccessible(page);
-  await button(page, "Replace it with the file's code").click();
-  expect(await stored()).toBe("second();");
-  await button(page, "Go back to this browser's code").click();
-  expect(await stored()).toBe("first();");
+  await openPage(page, "./#course/write-a-node");
+  await page.getByRole("tab", { name: "Code" }).click();
+  await button(page, "Earlier versions").click();
+  await expectAccessible(page);
+  await page.getByRole("listitem").filter({ hasText: "first();" }).getByText("Restore").click();
+  await expect(page.getByRole("textbox", { name: "The node's JavaScript" })).toHaveText("first();");
 });
 
 test("a browser that cannot save says so, and the work can still be exported @long", async ({
@@ -164,7 +134,7 @@ test("a browser that cannot save says so, and the work can still be exported @lo
   await openPage(page, "./#course/networks-challenge/2");
   await answerWith(page, TUNED);
   const warning = page.getByRole("alert").filter({ hasText: "did not save your latest work" });
-  await warning.getByRole("link", { name: "Export progress" }).click();
+  await warning.getByRole("link", { name: "Export your work" }).click();
   await page.getByRole("textbox", { name: "Your name" }).fill("Ada");
   const { buffer } = await downloaded(page, "Save the file");
   expect(JSON.parse(buffer.toString()).tasks[keyOf(DETECTOR)].patch).not.toEqual([]);

@@ -51,6 +51,10 @@ class SharedContext {
     // The HTTP cache would hide a file that the service worker has failed to keep.
     if (options.serviceWorkers === "block")
       await context.addCookies([{ name: CACHE_COOKIE, value: "yes", url: SITE }]);
+    // Otherwise the warning that the browser may delete the work would cover part of the page.
+    await context.addInitScript(() => {
+      if (navigator.storage) navigator.storage.persist = async () => true;
+    });
     const keeper = await context.newPage();
     await keeper.goto(`${SITE}licences.txt`);
     const files = readdirSync("dist", { recursive: true, encoding: "utf8" });

@@ -1,5 +1,6 @@
 // What the user types outlasts Back, a reload and a second tab.
 import type { Page } from "@playwright/test";
+import { choose, downloaded, fileOf } from "./files.js";
 import { openPage, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
@@ -17,13 +18,19 @@ async function typeComment(page: Page, word: string) {
   await page.keyboard.type(`// ${word}\n`);
 }
 
+/** Restores the latest version that has these words. */
+async function restore(page: Page, words: string) {
+  await button(page, "Earlier versions").click();
+  const versions = page.getByRole("dialog").getByRole("listitem").filter({ hasText: words });
+  await versions.getByRole("button", { name: "Restore" }).first().click();
+}
+
 test("code stays with its lesson when Back leads to another coding lesson", async ({ page }) => {
   await openCode(page, "./#course/build-a-broadcast");
   await page.evaluate(() => location.assign("#own-node"));
   await expect(editor(page)).toContainText("echo_ok");
   await typeComment(page, "mine");
   await page.goBack();
-  await page.getByRole("tab", { name: "Code" }).click();
   await expect(editor(page)).toContainText("broadcast");
   await editor(page).press("ControlOrMeta+z");
   await expect(editor(page)).not.toContainText("mine");
@@ -42,12 +49,35 @@ test("two tabs keep both versions, and each says that there is another", async (
   await typeComment(second, "second");
   await expect(button(page, "Restore my code").last()).toBeVisible();
   await page.close();
-  await button(second, "Switch to that version").click();
+  await restore(second, "// first");
   await expect(editor(second)).toContainText("// first");
-  await button(second, "Switch to that version").click();
+  await restore(second, "// second");
   await expect(editor(second)).toContainText("// second");
-  await button(second, "Discard it").click();
-  await expect(button(second, "Switch to that version")).toBeHidden();
+});
+
+test("the user's own program outlasts edits of the solution and of the starter", async ({
+  page,
+}) => {
+  await openCode(page, "./#course/build-a-broadcast");
+  await typeComment(page, "mine");
+  const lesson = () => page.getByRole("tab", { name: "Lesson" }).click();
+  await lesson();
+  await button(page, "Contents").click();
+  while (!(await button(page, "Run the solution").first().isVisible()))
+    await page
+      .getByRole("button", { name: /^Show (a hint|another hint|the solution)/ })
+      .first()
+      .click();
+  await button(page, "Run the solution").first().click();
+  await page.getByRole("tab", { name: "Code" }).click();
+  await typeComment(page, "solution");
+  await lesson();
+  await button(page, "Start over").first().click();
+  await page.getByRole("tab", { name: "Code" }).click();
+  await typeComment(page, "starter");
+  await page.reload();
+  await restore(page, "// mine");
+  await expect(editor(page)).toContainText("// mine");
 });
 
 test("a link opens its own program, also after a reload, and offers the user's", async ({
@@ -80,4 +110,37 @@ test("a scenario with an error is still in its editor after a reload", async ({ 
   await expect(page.locator(".editor")).toContainText("at 1s crsh");
   const scenario = await page.locator("happens-before").evaluate((it: Player) => it.scenario);
   expect(scenario).not.toContain("crsh");
+});
+
+test("a file with errors keeps its corrections, although it has no run", async ({ page }) => {
+  await openPage(page, "./#design");
+  await choose(page, "Import a design…", fileOf("a.hb", "protocol raft\nat 1s crsh n1\nend 2"));
+  await page.getByRole("textbox", { name: "Scenario source" }).press("ControlOrMeta+End");
+  await page.keyboard.type("s # mine");
+  await page.waitForFunction(() => history.state?.text.includes("# mine"));
+  await page.reload();
+  await expect(page.locator(".editor")).toContainText("end 2s # mine");
+  await expect(page.locator("#text-errors")).toContainText("crsh");
+
+  await openPage(page);
+  await restore(page, "# mine");
+  await expect(page.locator(".editor")).toContainText("end 2s # mine");
+});
+
+test("Share says that an edit with an error is left out, and can save it", async ({ page }) => {
+  await openPage(page);
+  await page.keyboard.press("t");
+  await page.locator(".editor .cm-content").waitFor();
+  await page.keyboard.insertText("\nat 1s pause n1 for 5ms\nat 1s crsh");
+  await page.getByRole("button", { name: /^Share/ }).click();
+  await expect(page.getByRole("dialog")).toContainText("Your last edit is not included");
+  expect(String((await downloaded(page, "Save what I typed as a file")).buffer)).toContain("crsh");
+  const older = await downloaded(page, "Save the last version without errors");
+  expect(String(older.buffer)).not.toContain("crsh");
+});
+
+test("a scenario without a protocol is offered all of them", async ({ page }) => {
+  await openPage(page);
+  await page.locator("happens-before").evaluate((it: Player) => void (it.scenario = "nodes 3\n"));
+  await expect(page.locator("#text-errors")).toContainText("paxos");
 });

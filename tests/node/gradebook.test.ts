@@ -9,6 +9,7 @@ import { replay } from "../../web/site/answers/replay.js";
 import type { Answer } from "../../web/site/answers/replay.js";
 import { tasksOf } from "../../web/site/course/claims.js";
 import type { CourseTask } from "../../web/site/course/claims.js";
+import { Itinerary } from "../../web/site/course/itinerary.js";
 import { taskKeys } from "../../web/site/course/keys.js";
 import { lessonsOf } from "../../web/site/course/library.js";
 import { isScored } from "../../web/site/course/model.js";
@@ -18,7 +19,14 @@ import { proofOf } from "../../web/site/course/proof.js";
 import type { Proof } from "../../web/site/course/proof.js";
 import { lessonsCsv, predictionsCsv, tasksCsv } from "../../web/site/teachers/csv.js";
 import { Gradebook, tallyOf } from "../../web/site/teachers/gradebook.js";
-import { lessonWith, openBrowser, stepWith, taskWith } from "../course-parts.js";
+import {
+  courseWith,
+  fileWith,
+  lessonWith,
+  openBrowser,
+  stepWith,
+  taskWith,
+} from "../course-parts.js";
 import { sample } from "../sample.js";
 
 await Promise.all([loadEngine(), loadAllProtocols()]);
@@ -34,14 +42,12 @@ const lesson = lessonWith("faults", [step]);
 const KEY = "faults/Pauses/Pause a server.";
 const PAUSE = "+at 5ms pause n1";
 
-const fileOf = (name: string, tasks: [string, Proof | null][]) => ({
-  version: 2,
-  name,
-  exported: "",
-  predictions: new Map(),
-  tasks: new Map(tasks),
-  code: new Map(),
-});
+const fileOf = (name: string, tasks: [string, Proof | null][]) =>
+  fileWith({ name, tasks: new Map(tasks) });
+
+function allOf(some: readonly Lesson[]) {
+  return { itinerary: new Itinerary(courseWith(some)), lessons: some };
+}
 
 /** Grades everything, and returns how many replays that took. */
 async function gradeAll(gradebook: Gradebook): Promise<number> {
@@ -111,7 +117,7 @@ test("equal answers are replayed once, former wording counts, and a file is adde
   expect(await gradeAll(gradebook)).toBe(1);
   const rows = gradebook.learners.map((it) => [
     it.name,
-    tallyOf(it, [lesson]).verified,
+    tallyOf(it, allOf([lesson])).verified,
     it.unknown,
   ]);
   expect(rows).toEqual([
@@ -130,12 +136,12 @@ test.each([
   const gradebook = new Gradebook([lesson]);
   gradebook.add("=a.json", fileOf(name, [[KEY, own(PAUSE)]]));
   await gradeAll(gradebook);
-  const chapters = [{ number: 1, title: "One", introduction: "", lessons: [lesson] }];
+  const { itinerary } = allOf([lesson]);
   const start = `${cell},"'=a.json",1,"faults"`;
-  expect(lessonsCsv(gradebook.learners, chapters).split("\r\n")[1]).toBe(
-    `${start},1,1,0,0,0,"",0,2`,
+  expect(lessonsCsv(gradebook.learners, itinerary).split("\r\n")[1]).toBe(
+    `${start},1,1,0,0,0,"",0,2,0,0,"Yes"`,
   );
-  expect(tasksCsv(gradebook.learners, chapters).split("\r\n")[1]).toMatch(
+  expect(tasksCsv(gradebook.learners, itinerary).split("\r\n")[1]).toMatch(
     `${start},"Pauses","Pause a server.","Verified",`,
   );
 });
@@ -185,16 +191,19 @@ test.each(sample(lessons, 8))(
 test.each([
   ["progress-1/basic.json", { verified: 32, earlier: 12 }],
   ["progress-1/used-solution.json", { verified: 21, earlier: 26, solution: 1 }],
-  ["progress-1/answers.json", { verified: 2, earlier: 4, failed: 1 }],
-  ["progress-1/essentials-12.json", { verified: 21, earlier: 4, failed: 6 }],
+  ["progress-1/answers.json", { verified: 2, earlier: 4, wrong: 1 }],
+  ["progress-1/essentials-12.json", { verified: 21, earlier: 4, wrong: 6 }],
   ["progress-1/essentials-15.json", { verified: 34 }],
-  ["progress-2/both-versions.json", { verified: 5, earlier: 4, failed: 1 }],
+  ["progress-2/both-versions.json", { verified: 5, earlier: 4, wrong: 1 }],
 ])("the stored %s keeps its credit: %j", async (path, counts) => {
   const content = readFileSync(`tests/stored/${path}`, "utf8");
   const gradebook = new Gradebook(lessons);
   gradebook.add("a.json", await readProgressFile(new File([content], "a.json")));
   await gradeAll(gradebook);
-  const { all: _, ...tally } = tallyOf(gradebook.learners[0] ?? expect.unreachable(), lessons);
+  const { all: _, ...tally } = tallyOf(
+    gradebook.learners[0] ?? expect.unreachable(),
+    allOf(lessons),
+  );
   expect(Object.fromEntries(Object.entries(tally).filter(([, count]) => count > 0))).toEqual(
     counts,
   );
@@ -217,7 +226,7 @@ test("a question's first answer is graded, watching is not, and only version 1 k
     // Neither watching nor solving it again changes the grade.
     progress.addTask(only, both, watching.goal, how);
     progress.addTask(only, both, asking.goal, how);
-    gradebook.add(name, collect(course, name));
+    gradebook.add(name, collect(course, name, "everything"));
   }
   vi.unstubAllGlobals();
   gradebook.add(
@@ -233,12 +242,12 @@ test("a question's first answer is graded, watching is not, and only version 1 k
   ]);
   gradebook.add("without its answer", edited);
   await gradeAll(gradebook);
-  expect(gradebook.learners.map((it) => tallyOf(it, course))).toMatchObject([
+  expect(gradebook.learners.map((it) => tallyOf(it, allOf(course)))).toMatchObject([
     { all: 1, verified: 1 },
-    { all: 1, failed: 1 },
-    { all: 1, failed: 1 },
+    { all: 1, unanswered: 1 },
+    { all: 1, wrong: 1 },
     { all: 2, earlier: 1, unproven: 1 },
-    { all: 1, failed: 1 },
+    { all: 1, unanswered: 1 },
   ]);
   expect(gradebook.learners[2]?.entries.get(asking)?.grade.reason).toContain(
     "“Two” instead of “Four”",
@@ -264,7 +273,7 @@ test.each([
   });
   expect(progress.isDone(only)).toBe(true);
   progress.answerTask(only, at, asking, place);
-  const exported = collect([only], "Ada").tasks.get(KEY) ?? expect.unreachable();
+  const exported = collect([only], "Ada", "everything").tasks.get(KEY) ?? expect.unreachable();
   vi.unstubAllGlobals();
   expect(exported).toMatchObject(proof);
   expect((await gradeOf([only], KEY, exported))?.status).toBe(status);
@@ -313,6 +322,34 @@ test("a Raft lab's program that holds no election fails today", async () => {
 
 const realCourse = compileCourse().course;
 const realLessons = lessonsOf(realCourse);
+
+const rowsOf = (csv: string) => csv.trim().split("\r\n").slice(1);
+
+test.each(realCourse.routes)(
+  "whoever does all of the route $name has all of its tasks",
+  async (route) => {
+    const itinerary = new Itinerary(realCourse, route);
+    const { progress, collect } = await openBrowser();
+    for (const it of itinerary.lessons)
+      for (const at of itinerary.stepsOf(it)) {
+        for (const { goal } of at.tasks) progress.addTask(it, at, goal);
+        for (const asking of at.tasks.filter(({ question }) => question))
+          progress.answerTask(it, at, asking, 0);
+        progress.reach(it, at);
+      }
+    const gradebook = new Gradebook(realLessons);
+    gradebook.add("a.json", collect(realLessons, "Ada", "course"));
+    vi.unstubAllGlobals();
+    const [learner = expect.unreachable()] = gradebook.learners;
+    const { all, unproven } = tallyOf(learner, { itinerary, lessons: itinerary.lessons });
+    expect(unproven).toBe(all);
+    expect(rowsOf(tasksCsv([learner], itinerary))).toHaveLength(all);
+    expect(rowsOf(lessonsCsv([learner], itinerary))).toEqual(
+      itinerary.lessons.map(() => expect.stringMatching(/"Yes"$/)),
+    );
+  },
+);
+
 const formerTasks = tasksOf(realLessons.map((it) => ({ ...it, steps: it.formerSteps ?? [] })));
 
 test.each(formerTasks.map((it) => ({ ...it, name: `${it.lesson.name}: ${it.task.goal}` })))(
@@ -331,8 +368,7 @@ test.each(formerTasks.map((it) => ({ ...it, name: `${it.lesson.name}: ${it.task.
       "earlier",
       today === "verified" ? today : "earlier",
     ]);
-    if (question)
-      expect(await statusOf(1, question.options.at(question.answer - 1))).toBe("failed");
+    if (question) expect(await statusOf(1, question.options.at(question.answer - 1))).toBe("wrong");
   },
 );
 
@@ -340,7 +376,7 @@ test("an answer to a prediction that has been replaced is reported under its own
   const gradebook = new Gradebook(realLessons);
   const predictions = new Map([["quorums", "One"]]);
   gradebook.add("a.json", { ...fileOf("A", []), predictions });
-  const rows = predictionsCsv(gradebook.learners, realCourse.chapters).split("\r\n");
+  const rows = predictionsCsv(gradebook.learners, new Itinerary(realCourse)).split("\r\n");
   expect(rows.filter((it) => it.includes("N = 5 replicas"))).toEqual([
     expect.stringMatching(/,"One","Right"$/),
   ]);

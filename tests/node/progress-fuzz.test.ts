@@ -4,6 +4,7 @@ import { expect } from "vitest";
 import { BadFile, progressText, readProgressFile } from "../../web/site/course/progress-file.js";
 import { proofOf, scenarioOf } from "../../web/site/course/proof.js";
 import { fileUnreadable } from "../../web/texts/pages.js";
+import { fileWith } from "../course-parts.js";
 import { below, fuzz, mutator, pick } from "./fuzzing.js";
 
 const SCENARIO = readFileSync("tests/stored/scenario-1/basic.hb", "utf8");
@@ -20,14 +21,19 @@ const read = (content: BlobPart) => readProgressFile(new File([content], "fuzz.j
 
 /** Checks that a file survives a round trip, and returns its text. */
 async function checkRoundTrip(): Promise<string> {
-  const progress = {
-    version: 2,
+  const progress = fileWith({
     name: "Zoë",
     exported: "2026-01-02T03:04:05.678Z",
     predictions: new Map([[mutate("paxos"), mutate("X")]]),
     tasks: new Map([[mutate("a/b/c"), proofOf(SCENARIO, mutate(SCENARIO), below(2) === 0)]]),
-    code: new Map([[mutate("echo/Echo"), mutate("a();\n\tb();")]]),
-  };
+    reached: new Set([mutate("a/b")]),
+    reviews: new Map([[mutate("paxos"), { during: mutate("flp"), atMs: 5, wasRight: true }]]),
+    places: new Map([[mutate("Week:flp"), { step: mutate("a/b"), isAtEnd: true, atMs: 5 }]]),
+    versions: new Map([[`code.${mutate("a/b")}`, [{ text: mutate("a();\n\tb();"), savedMs: 5 }]]]),
+    designs: new Map([
+      [mutate("id"), { name: mutate("Shop"), text: mutate(SCENARIO), savedMs: 5 }],
+    ]),
+  });
   const text = progressText(progress);
   expect(await read(text), text).toEqual(progress);
   return text;
@@ -49,7 +55,7 @@ async function checkDamaged(text: string): Promise<void> {
 
 /** The same JSON with one value replaced. */
 function withOtherValue(text: string): string {
-  let countdown = below(16);
+  let countdown = below(48);
   return JSON.stringify(JSON.parse(text), (_, value: unknown) =>
     countdown-- === 0 ? JSON.parse(pick(VALUES)) : value,
   );

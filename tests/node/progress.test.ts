@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { lessonWith, openBrowser, stepWith, taskWith } from "../course-parts.js";
+import { fileWith, lessonWith, openBrowser, stepWith, taskWith } from "../course-parts.js";
 
 const TEXT = "protocol maelstrom\n| starter();\n";
 const step = stepWith("Step", TEXT, [taskWith("Win.", ["Old step/Old goal."]), taskWith("Lose.")]);
@@ -34,7 +34,7 @@ test("solving a task oneself replaces the given solution, but never the reverse"
     usedSolution: false,
   });
   reloaded.reset();
-  expect([...stored.values()]).toEqual(["{}"]);
+  expect([...stored.values()]).toEqual([]);
 });
 
 test("progress under a former wording counts, and stays stored", async () => {
@@ -49,50 +49,46 @@ test("progress under a former wording counts, and stays stored", async () => {
 });
 
 test("progress that a full store rejects can still be exported", async () => {
-  const { progress, setCodeOfStep, collect, stored } = await openBrowser(new Map(), 60);
+  const { progress, keep, collect, stored } = await openBrowser(new Map(), 60);
   progress.addTask(lesson, step, "Win.", own);
-  setCodeOfStep(lesson, step, "mine();");
+  keep("code.lesson/Step", "mine();");
   expect([...stored.keys()]).toEqual(["happens-before.course"]);
-  const { tasks, code } = collect([lesson], "Ada");
+  const { tasks, versions } = collect([lesson], "Ada", "everything");
   expect(tasks.get("lesson/Step/Win.")?.patch).toContain("+loss 1%");
-  expect([...code]).toEqual([["lesson/Step", "mine();"]]);
+  expect(versions.get("code.lesson/Step")).toMatchObject([{ text: "mine();" }]);
 });
 
 test("an export restores tasks, predictions and code in another browser", async () => {
   const home = await openBrowser(formerStorage());
   home.progress.addTask(lesson, step, "Lose.", given);
-  home.setCodeOfStep(lesson, step, "mine();");
-  const file = home.collect([lesson], "Ada");
+  home.keep("code.lesson/Step", "mine();");
+  const file = home.collect([lesson], "Ada", "everything");
   const { merge, collect } = await openBrowser();
-  expect(merge(file, [lesson])).toEqual({ tasks: 2, programs: 1, unknown: 0, conflicts: [] });
-  expect({ ...collect([lesson], "Ada"), exported: file.exported }).toEqual(file);
-  expect(merge(file, [lesson])).toEqual({ tasks: 0, programs: 0, unknown: 0, conflicts: [] });
+  expect(merge(file, [lesson])).toMatchObject({ tasks: 2, programs: 1, unknown: 0 });
+  expect({ ...collect([lesson], "Ada", "everything"), exported: file.exported }).toEqual(file);
+  expect(merge(file, [lesson])).toMatchObject({ tasks: 0, programs: 0, updated: 0 });
 });
 
 test("an import never removes progress", async () => {
-  const { progress, setCodeOfStep, savedCode, merge } = await openBrowser();
+  const { progress, keep, savedCode, merge } = await openBrowser();
   progress.addTask(lesson, step, "Win.", own);
   progress.addTask(lesson, step, "Lose.", given);
   progress.answer(lesson, "Yes");
-  setCodeOfStep(lesson, step, "local();");
+  keep("code.lesson/Step", "local();");
   const theirs = { version: 2, patch: ["+loss 3%"], usedSolution: false };
   const merged = merge(
-    {
-      version: 2,
-      name: "Ada",
-      exported: "",
+    fileWith({
       predictions: new Map([["lesson", "No"]]),
       tasks: new Map(
         ["lesson/Old step/Old goal.", "lesson/Step/Lose.", "x/y/z"].map((key) => [key, theirs]),
       ),
-      code: new Map([["lesson/Old step", "imported();"]]),
-    },
+      versions: new Map([["code.lesson/Old step", [{ text: "imported();", savedMs: 0 }]]]),
+    }),
     [lesson],
   );
-  const conflicts = [{ lesson, step, local: "local();", imported: "imported();" }];
-  expect(merged).toEqual({ tasks: 0, programs: 0, unknown: 1, conflicts });
+  expect(merged).toMatchObject({ tasks: 0, unknown: 1 });
   expect(savedCode(lesson, step)).toBe("local();");
   expect(progress.answerTo(lesson)).toBe(0);
-  expect(progress.proofOf(lesson, step, "Win.")?.patch).toContain("+loss 1%");
+  expect(progress.usedSolution(lesson, step, "Win.")).toBe(false);
   expect(progress.proofOf(lesson, step, "Lose.")).toEqual(theirs);
 });

@@ -26,10 +26,9 @@ afterEach(() => {
 });
 
 async function afterAMiss(stored?: Map<string, string>) {
-  const { progress } = await openBrowser(stored);
-  const review = await import("../../web/site/course/review.js");
-  progress.answer(one, "No");
-  return { progress, ...review };
+  const browser = await openBrowser(stored);
+  browser.progress.answer(one, "No");
+  return browser;
 }
 
 test("a missed prediction waits for another lesson, and returns until it is right", async () => {

@@ -1,7 +1,9 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { lessonWith, stepWith, taskWith } from "../course-parts.js";
 import { codeOf } from "../../web/player/scenario/program.js";
-import { codeSlotOf, savedCode, setCodeOfStep } from "../../web/site/course/saved-code.js";
+import { keep, versionsOf } from "../../web/shared/versions.js";
+import type { Lesson, Step } from "../../web/site/course/model.js";
+import { codeSlotOf, savedCode } from "../../web/site/course/saved-code.js";
 
 const stepCalled = (title: string, was: string[] = []) =>
   stepWith(title, "protocol maelstrom\n| starter();\n", [
@@ -10,6 +12,9 @@ const stepCalled = (title: string, was: string[] = []) =>
 
 const [first, second, third] = [stepCalled("a"), stepCalled("b"), stepCalled("c")];
 const lessonCalled = (name: string) => lessonWith(name, [first, second, third]);
+
+const setCodeOfStep = (lesson: Lesson, step: Step, code: string) =>
+  keep(codeSlotOf(lesson, step).keys[0], code);
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -20,9 +25,6 @@ test("a program keeps its indentation and blank lines", () => {
 });
 
 test("code carries over to later steps, and neither the starter nor the solution counts as the reader's", () => {
-  const stored = new Map<string, string>();
-  const localStorage = { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) };
-  vi.stubGlobal("window", { localStorage });
   const lesson = lessonCalled("stored");
   const all = () => lesson.steps.map((step) => savedCode(lesson, step));
   const slot = codeSlotOf(lesson, second);
@@ -33,7 +35,6 @@ test("code carries over to later steps, and neither the starter nor the solution
   expect(all()).toEqual([undefined, "mine();", "mine();"]);
   setCodeOfStep(lesson, third, "better();");
   expect(all()).toEqual([undefined, "mine();", "better();"]);
-  expect([...stored.values()]).toEqual(["mine();", "better();"]);
 });
 
 test("only a lab's stages take code from earlier lessons", () => {
@@ -64,5 +65,8 @@ test("code that was saved under a step's former title opens, and stays stored", 
   expect(savedCode(lesson, step)).toBe("old();");
   setCodeOfStep(lesson, step, "mine();");
   expect(savedCode(lesson, step)).toBe("mine();");
-  expect([...stored.values()]).toEqual(["old();", "mine();"]);
+  expect(versionsOf(...codeSlotOf(lesson, step).keys)).toMatchObject([
+    { text: "mine();" },
+    { text: "old();" },
+  ]);
 });

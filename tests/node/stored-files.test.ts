@@ -33,6 +33,10 @@ test("the link to a design has the design and its instant", async () => {
   expect(await unpackFragment(inAddressBar)).toMatchObject({ text, timeUs: 1_000_000 });
 });
 
+test("a link that was made in the space-time view has that view", async () => {
+  expect((await unpackFragment(fragmentIn("link-1/view.txt"))).mode).toBe("space-time");
+});
+
 test("the link to an answer has its step, its moved node and the digest at its instant", async () => {
   const { text, timeUs, digest, ...rest } = await unpackFragment(fragmentIn("link-1/answer.txt"));
   expect(rest).toMatchObject({

@@ -68,8 +68,8 @@ test.each([
   const content = read(path);
   const file = await readProgressFile(new File([content], "progress.json"));
   const { merge, collect } = await openBrowser();
-  expect(merge(file, lessons)).toEqual({ tasks: count, programs: 0, unknown: 0, conflicts: [] });
-  const { predictions, tasks: proofs } = collect(lessons, "");
+  expect(merge(file, lessons)).toMatchObject({ tasks: count, programs: 0, unknown: 0 });
+  const { predictions, tasks: proofs } = collect(lessons, "", "everything");
   expect(Object.fromEntries(predictions)).toEqual(inPresentWords(JSON.parse(content).predictions));
   expect([...proofs.values()].filter(Boolean)).toHaveLength(count);
   expect(new Set(proofs.values())).toEqual(new Set(file.tasks.values()));
@@ -82,7 +82,7 @@ test.each([
 ])("%s has the %i tasks and the predictions of %s", async (path, count, file) => {
   const storage = json(path);
   const { collect, progress, stored } = await openBrowser(new Map(Object.entries(storage)));
-  const { predictions, tasks: proofs } = collect(lessons, "");
+  const { predictions, tasks: proofs } = collect(lessons, "", "everything");
   const exported = json(file);
   expect(Object.fromEntries(predictions)).toEqual(inPresentWords(exported.predictions));
   expect([...proofs.values()].filter(Boolean)).toHaveLength(count);
@@ -97,16 +97,16 @@ test("an export has version 2, and each proof keeps the version that it was foun
   const versions = [...file.tasks.values()].map((proof) => proof?.version);
   expect(new Set(versions)).toEqual(new Set([1, 2]));
   const home = await openBrowser(new Map(Object.entries(json("browser-1/both-versions.json"))));
-  expect(home.collect(lessons, "")).toMatchObject({ version: 2, tasks: file.tasks });
+  expect(home.collect(lessons, "", "everything")).toMatchObject({ version: 2, tasks: file.tasks });
   const { merge, collect } = await openBrowser();
   merge(file, lessons);
-  expect(collect(lessons, "").tasks).toEqual(file.tasks);
+  expect(collect(lessons, "", "everything").tasks).toEqual(file.tasks);
 });
 
 test("essentials that were done stay done, with the tasks and predictions of their file", async () => {
   const storage = json("browser-1/essentials-12.json");
   const { collect, progress, stored } = await openBrowser(new Map(Object.entries(storage)));
-  const { predictions, tasks: proofs } = collect(lessons, "");
+  const { predictions, tasks: proofs } = collect(lessons, "", "everything");
   const exported = json("progress-1/essentials-12.json");
   expect(Object.fromEntries(predictions)).toEqual(inPresentWords(exported.predictions));
   expect([...proofs.values()].filter(Boolean)).toHaveLength(31);
@@ -115,10 +115,31 @@ test("essentials that were done stay done, with the tasks and predictions of the
   expect(Object.fromEntries(stored)).toEqual(storage);
 });
 
+test("the file of a finished route finishes it in another browser", async () => {
+  const content = read("progress-1/essentials-12.json");
+  const { merge, progress } = await openBrowser();
+  merge(await readProgressFile(new File([content], "progress.json")), lessons);
+  expect(
+    progress.lessonsDoneIn(Itinerary.called(course, "essentials") ?? expect.unreachable()),
+  ).toBe(12);
+});
+
+test("a browser with places and versions, and its file, hold the same work", async () => {
+  const file = await readProgressFile(new File([read("progress-2/everything.json")], "a.json"));
+  const { collect, startAddress } = await openBrowser(
+    new Map(Object.entries(json("browser-1/places-and-versions.json"))),
+  );
+  expect({ ...collect(lessons, file.name, "everything"), exported: file.exported }).toEqual(file);
+  expect(startAddress(course)).toBe("#route/essentials/no-reply/2");
+  expect([file.versions.size, file.designs.size, file.tasks.size]).not.toContain(0);
+});
+
 test("stored answers to questions are kept, and so is the one to ask again", async () => {
   const storage = json("browser-1/answers.json");
   const { collect } = await openBrowser(new Map(Object.entries(storage)));
-  const answers = [...collect(lessons, "").tasks.values()].flatMap((proof) => proof?.answer ?? []);
+  const answers = [...collect(lessons, "", "everything").tasks.values()].flatMap(
+    (proof) => proof?.answer ?? [],
+  );
   expect(answers).toEqual(["It keeps sending its request", "All six"]);
   const { missedAmong } = await import("../../web/site/course/review.js");
   expect(missedAmong(lessons).map(({ name }) => name)).toEqual(["idempotency"]);

@@ -17,6 +17,10 @@ export async function startFirefox() {
     evaluate: (expression) => page.evaluate(expression),
     click: (x, y) => page.mouse.click(x, y),
     type: (text) => page.keyboard.type(text),
+    async chooseFile(press, path) {
+      const [chooser] = await Promise.all([page.waitForFileChooser(), press()]);
+      await chooser.accept([path]);
+    },
     screenshot: () => page.screenshot(),
     close: () => browser.close(),
   };

@@ -18,6 +18,7 @@ export { SITE } from "../../scripts/lib/site-url.mjs";
  * @property {(expression: string) => Promise<unknown>} evaluate
  * @property {(x: number, y: number) => Promise<void>} click
  * @property {(text: string) => Promise<void>} type
+ * @property {(press: () => Promise<void>, path: string) => Promise<void>} chooseFile `press` opens the chooser.
  * @property {() => Promise<Uint8Array>} screenshot
  * @property {() => Promise<void>} close
  */

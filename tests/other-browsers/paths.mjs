@@ -1,6 +1,9 @@
 // The main paths through the site and the widget, with mouse and keyboard.
 import { once } from "node:events";
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { runTests, SITE } from "./open.mjs";
 import { all, PLAYER, shows } from "./visitor.mjs";
 
@@ -125,4 +128,34 @@ async function codeEditor(visitor) {
   await visitor.expect("endless recursion is diagnosed", shows(verdict, "ran out of stack"));
 }
 
-await runTests({ firstScreen, lesson, widget, designEditor, designAnswers, codeEditor });
+/** Moves what the paths above have left in the browser into an empty one. @param {Visitor} visitor */
+async function transfer(visitor) {
+  const { browser } = visitor;
+  await browser.goto("about:blank");
+  await browser.goto(`${SITE}#course`);
+  await visitor.press("Export progress");
+  // The drivers cannot read a download, so the file is taken on its way there.
+  await browser.evaluate(`void (URL.createObjectURL = new Proxy(URL.createObjectURL, {
+    apply: (create, url, [file]) => create.call(url, (window.exported = file)),
+  }))`);
+  await browser.type("Ada");
+  await visitor.press("Save the file");
+  using folder = mkdtempDisposableSync(join(tmpdir(), "happens-before-"));
+  const path = join(folder.path, "ada.json");
+  await visitor.expect("the file is made", "window.exported.size");
+  writeFileSync(path, String(await browser.evaluate("window.exported.text()")));
+  await browser.evaluate("localStorage.clear()");
+  await browser.reload();
+  await browser.chooseFile(() => visitor.press("Import progress"), path);
+  await visitor.expect(
+    "the file is imported",
+    shows("[role=status]", "1 task, 1 program and 1 design"),
+  );
+  await visitor.open(SITE);
+  await visitor.press("Continue the course");
+  await visitor.expect("the lesson goes on", 'location.hash === "#course/no-reply"');
+  await visitor.open(`${SITE}#design`);
+  await visitor.expect("the design is back", scenarioHas("crash cache"));
+}
+
+await runTests({ firstScreen, lesson, widget, designEditor, designAnswers, codeEditor, transfer });

@@ -44,6 +44,11 @@ export async function startWebKit() {
     evaluate: (expression) => driver.executeScript(`return (${expression});`),
     click: (x, y) => driver.actions().move({ x, y, duration: 0 }).click().perform(),
     type: (keys) => driver.actions().sendKeys(keys).perform(),
+    // The driver dismisses the chooser, and gives the file to the input that opened it.
+    async chooseFile(press, path) {
+      await press();
+      await driver.findElement({ css: "input[type=file]" }).sendKeys(path);
+    },
     screenshot: async () => Buffer.from(await driver.takeScreenshot(), "base64"),
     close: () => driver.quit(),
   };

@@ -74,11 +74,11 @@ async function installSandbox(name: BuildName): Promise<void> {
 }
 
 /**
- * The build for a scenario. Unknown protocols go to the full build, which can list the known ones.
+ * The build for a scenario. One with an unknown protocol or with none goes to the full build, which can list the known ones.
  */
 export function buildFor(text: string): BuildName {
   const protocol = protocolIn(text);
-  const isInFirst = firstProtocols && (protocol === "" || firstProtocols.includes(protocol));
+  const isInFirst = firstProtocols && (text.trim() === "" || firstProtocols.includes(protocol));
   const name = GUEST_PROTOCOLS.includes(protocol) ? "nodes_engine" : "full_engine";
   return !isInFirst && name in BUILD_BYTES ? name : "happens_before";
 }

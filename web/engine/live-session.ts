@@ -27,6 +27,11 @@ export class LiveSession extends Session {
     return this.#undo;
   }
 
+  /** Takes over the undo history of an earlier visit. */
+  restoreUndo(earlier: readonly string[]): void {
+    this.#undo = [...earlier, ...this.#undo];
+  }
+
   get canRedo(): boolean {
     return this.#redo.length > 0;
   }

@@ -2,6 +2,7 @@
 // locally and never uploaded.
 
 import * as texts from "#texts";
+import { chooseFiles } from "../shared/choose-files.js";
 import type { Diagnostic, Engine, Watching } from "./interface.js";
 import { buildFor, exportsOf } from "./builds.js";
 import { guarded, loadEngine, Refused } from "./engine.js";
@@ -101,14 +102,7 @@ export async function isRecording(file: File): Promise<boolean> {
 
 /** Lets the visitor choose a file. */
 export function chooseFile(open: (file: File) => void, accept = ".jsonl,.hb,.txt"): void {
-  const input = document.createElement("input");
-  input.type = "file";
-  input.accept = accept;
-  input.addEventListener("change", () => {
-    const [file] = input.files ?? [];
-    if (file) open(file);
-  });
-  input.click();
+  chooseFiles({ accept }, ([file]) => open(file));
 }
 
 /** Lets the user drop a file on the element, which has `data-dropping` during the drag. */

@@ -7,12 +7,11 @@ import { basename, join } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { Replayer } from "../site/answers/replayer.js";
 import { Itinerary } from "../site/course/itinerary.js";
-import { lessonsOf } from "../site/course/library.js";
 import { loadCourse } from "../site/course/load.js";
-import type { Course, Lesson } from "../site/course/model.js";
+import type { Course } from "../site/course/model.js";
 import { BadFile, readProgressFile, resemblesProgressFile } from "../site/course/progress-file.js";
 import { routeOf } from "../site/common/routes.js";
-import { lessonsCsv, narrowed, predictionsCsv, tasksCsv } from "../site/teachers/csv.js";
+import { lessonsCsv, predictionsCsv, tasksCsv } from "../site/teachers/csv.js";
 import { Gradebook } from "../site/teachers/gradebook.js";
 import * as texts from "../texts/pages.js";
 import { handedIn } from "./folder.js";
@@ -35,14 +34,14 @@ function complain(problem: string): void {
   process.exitCode = UNUSABLE;
 }
 
-/** The lessons of a route's name, or of a link to a route or an assignment. */
-function lessonsAssigned(course: Course, wanted: string): readonly Lesson[] {
+/** `wanted` is a route's name, or a link to a route or an assignment. */
+function assigned(course: Course, wanted: string): Itinerary {
   const route = routeOf(wanted.includes("#") ? wanted.slice(wanted.indexOf("#")) : "");
   const name = route.kind === "page" ? route.detail : wanted;
-  const { lessons = [], missing = [] } = Itinerary.called(course, name) ?? {};
-  if (missing.length > 0) throw new BadFile(texts.lessonsMissing(missing));
-  if (lessons.length === 0) throw new BadFile(texts.noSuchRoute(wanted));
-  return lessons;
+  const itinerary = Itinerary.called(course, name);
+  if (itinerary?.missing.length) throw new BadFile(texts.lessonsMissing(itinerary.missing));
+  if (!itinerary?.lessons.length) throw new BadFile(texts.noSuchRoute(wanted));
+  return itinerary;
 }
 
 const causeOf = (error: unknown): string => (error instanceof Error ? error.message : "");
@@ -74,9 +73,8 @@ async function grade(folder = "", table = "", assignment?: string): Promise<void
   const csvOf = TABLES.get(table);
   if (csvOf === undefined) throw new BadFile(texts.startedByCommand);
   const course = await loadCourse();
-  const lessons =
-    assignment === undefined ? lessonsOf(course) : lessonsAssigned(course, assignment);
-  const gradebook = new Gradebook(lessons);
+  const itinerary = assignment === undefined ? new Itinerary(course) : assigned(course, assignment);
+  const gradebook = new Gradebook(itinerary.lessons);
   await addFolder(gradebook, folder);
   const replayer = new Replayer(startThread);
   try {
@@ -84,7 +82,7 @@ async function grade(folder = "", table = "", assignment?: string): Promise<void
   } finally {
     replayer.dismiss();
   }
-  process.stdout.write(csvOf(gradebook.learners, narrowed(course.chapters, lessons)));
+  process.stdout.write(csvOf(gradebook.learners, itinerary));
 }
 
 if (isMainThread) {

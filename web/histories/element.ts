@@ -96,6 +96,7 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
     this.ofRun = ofRun;
     this.asking = {};
     this.logReading = {};
+    this.dispatchEvent(new CustomEvent("opened", { detail: file }));
     await this.#open(file, () => this.#check.open(file, this.asking));
     if (operation !== undefined && this.#state === "decided" && operation < this.rows.length)
       await this.#choose(operation, true);

@@ -45,7 +45,7 @@ export async function openAddress(
     if (navigation.isCurrent()) navigation.showFailure();
   });
   if (!original) return;
-  const { guide, scenario, opening, notice, arrived } = kept
+  const { guide, scenario, opening, notice, arrived, mode } = kept
     ? await resumed(lab, original, kept)
     : original;
   if (!navigation.isCurrent()) return;
@@ -54,9 +54,10 @@ export async function openAddress(
   if (typeof scenario === "string") lab.open(scenario, opening);
   else await lab.openFile(scenario, opening);
   if (!navigation.isCurrent()) return;
-  if (kept) lab.show(kept.mode);
+  if (mode) lab.show(mode);
   if (notice) lab.say(notice);
   arrived?.();
+  if (kept) lab.whenOpen(() => lab.restoreWorkspace(kept.workspace));
   if (kept?.draft) lab.reopenDraft(kept.draft);
 }
 
@@ -105,7 +106,7 @@ async function resumed(lab: HappensBefore, visit: Visit, kept: Kept): Promise<Vi
     return { ...homeVisit(lab), notice: texts.firstRunInstead(texts.recordingNotKept) };
   const opening = { timeUs, paceUs, places: unpackPlaces(kept.places), fromHere: true };
   const task = kept.original === "" ? {} : { original: kept.original };
-  return { ...visit, scenario, opening: { ...opening, ...task }, notice: "" };
+  return { ...visit, scenario, opening: { ...opening, ...task }, notice: "", mode: kept.mode };
 }
 
 /** A scenario from outside the catalogue has no summary, so its overview has little to show unless it
@@ -125,13 +126,14 @@ function ownVisit(lab: HappensBefore, scenario: string | File, opening: Opening)
 async function linkVisit(lab: HappensBefore, fragment: string): Promise<Visit | string> {
   const { BadLink, unpackFragment } = await import("../player/features/export/share.js");
   try {
-    const { text, origin, timeUs, paceUs, places, ...made } = await unpackFragment(fragment);
+    const { text, origin, timeUs, paceUs, places, mode, ...made } = await unpackFragment(fragment);
     const opening = { timeUs, paceUs, places, fromHere: true, made };
     const answer =
       origin || hasGoals(text)
         ? await (await import("./answers/guide.js")).answerVisit(lab, text, origin, opening)
         : undefined;
-    return answer ?? ownVisit(lab, text, opening);
+    const visit = answer ?? ownVisit(lab, text, opening);
+    return typeof visit === "string" ? visit : { ...visit, mode };
   } catch (error: unknown) {
     if (!(error instanceof BadLink)) throw error;
     return error.message;

@@ -17,6 +17,11 @@ test("what was kept is read again", () => {
     showsLatestCode: true,
     code: "mine();",
     draft: "protocol raf",
+    workspace: {
+      tab: "code",
+      other: { title: "Original", text: TEXT, within: "In the original", forkedUs: 5 },
+      earlier: ["protocol rpc\n"],
+    },
   };
   expect(readKept(kept)).toEqual(kept);
 });
@@ -38,6 +43,7 @@ test("what no version of the page would have written is not believed", () => {
     showsLatestCode: false,
     code: "",
     draft: "",
+    workspace: { tab: undefined, other: undefined, earlier: [] },
   };
-  expect(readKept(odd)).toEqual(even);
+  expect(readKept({ ...odd, workspace: { tab: 7, other: {}, earlier: [7] } })).toEqual(even);
 });

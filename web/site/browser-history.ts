@@ -1,9 +1,12 @@
 // Saves the player's state in the current entry of the browser's history: the edited scenario, the
-// instant, the speed and the view. Reloading, Back and Forward restore it, paused.
+// instant, the speed, the view and the workspace. Reloading, Back and Forward restore it, paused.
 
 import type { Mode } from "../player/controls/views.js";
 import { packPlaces } from "../engine/places.js";
 import type { HappensBefore } from "../player/element/player.js";
+import { readWorkspace } from "../player/element/workspace.js";
+import type { Workspace } from "../player/element/workspace.js";
+import { fieldsOf } from "../shared/store.js";
 import type { StoredCode } from "./course/code-keeper.js";
 import { EditedAddress } from "./edited-address.js";
 import { keepRecording } from "./recordings.js";
@@ -30,6 +33,7 @@ export interface Kept {
   readonly code: string;
   /** What the user had typed into the scenario's editor, if that was not applied. Otherwise empty. */
   readonly draft: string;
+  readonly workspace: Workspace;
 }
 
 /** The interval between saves. Browsers allow only a few changes to the history per second. */
@@ -46,8 +50,7 @@ export function keptHere(): Kept | undefined {
 
 /** Validates an entry's state, which another version of the site may have written. */
 export function readKept(state: unknown): Kept | undefined {
-  const fields: Record<string, unknown> =
-    typeof state === "object" && state !== null ? { ...state } : {};
+  const fields = fieldsOf(state);
   const { text, timeUs, paceUs, mode, places, recording, original, code, draft } = fields;
   if (typeof text !== "string" || text.trim() === "" || text.length > LONGEST_TEXT)
     return undefined;
@@ -63,6 +66,7 @@ export function readKept(state: unknown): Kept | undefined {
     showsLatestCode: fields["showsLatestCode"] === true,
     code: typeof code === "string" ? code : "",
     draft: typeof draft === "string" ? draft : "",
+    workspace: readWorkspace(fields["workspace"]),
   };
 }
 
@@ -94,11 +98,12 @@ export class BrowserHistory {
   save(): void {
     this.cancelSave();
     const { session, scenario, time, clock, mode, hidden, places, guide, original } = this.#player;
-    if (hidden || session === undefined) return;
+    const { refusedDraft, workspace } = this.#player;
+    if (hidden || (session === undefined && !refusedDraft)) return;
     const recording = this.#recordingKept();
     if (recording === undefined) return;
     const kept: Kept = {
-      text: scenario,
+      text: refusedDraft ?? scenario,
       timeUs: time,
       paceUs: clock?.paceUs ?? 0,
       mode,
@@ -108,7 +113,8 @@ export class BrowserHistory {
       isHome: guide?.banner !== undefined,
       showsLatestCode: this.#code.showsLatest,
       code: this.#code.draft ?? "",
-      draft: this.#player.unappliedDraft ?? "",
+      draft: session ? (this.#player.unappliedDraft ?? "") : "",
+      workspace,
     };
     try {
       // The home page begins afresh, unless the visitor has acted on it.
@@ -117,7 +123,7 @@ export class BrowserHistory {
       // The state is too large, or this frame may not change the history. A reload then starts
       // afresh.
     }
-    void this.#address.follow();
+    if (session) void this.#address.follow();
   }
 
   /** Cancels a scheduled save, which would otherwise write to the wrong entry after a
@@ -150,7 +156,11 @@ export class BrowserHistory {
   /** The instant can wait, but a reload or Back must not lose an edit. */
   #follow(): void {
     const { session, scenario, unappliedDraft } = this.#player;
-    const [seen, work] = [this.#seen, [scenario, unappliedDraft, this.#code.showsLatest]];
+    const { tab, other } = this.#player.workspace;
+    const [seen, work] = [
+      this.#seen,
+      [scenario, unappliedDraft, this.#code.showsLatest, tab, other],
+    ];
     this.#seen = { session, work };
     const isEdit =
       seen !== undefined && seen.session === session && seen.work.some((it, k) => it !== work[k]);

@@ -56,7 +56,7 @@ export class EditedAddress {
 
   /** A link's fragment; empty if the scenario is too long for one. */
   async #pack(text: string): Promise<string> {
-    const { digest, time: timeUs, places, origin } = this.#player;
+    const { digest, time: timeUs, places, origin, mode } = this.#player;
     const { LONGEST_FRAGMENT, packFragment } = await import("../player/features/export/share.js");
     const fragment = await packFragment({
       text,
@@ -64,6 +64,7 @@ export class EditedAddress {
       digest,
       places,
       origin,
+      mode,
       version: Engine.version(),
     });
     return fragment.length > LONGEST_FRAGMENT ? "" : fragment;

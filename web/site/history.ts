@@ -2,8 +2,10 @@
 
 import * as texts from "#texts";
 import type { HappensBefore } from "../player/element/player.js";
+import { fieldsOf } from "../shared/store.js";
 import * as siteTexts from "../texts/site.js";
 import { holdsWork } from "./offline/unsaved-work.js";
+import { keepRecording, keptRecording } from "./recordings.js";
 import { HISTORY } from "./common/routes.js";
 
 const TAG = "happens-before-history";
@@ -21,6 +23,24 @@ export interface CheckerListener {
   leave(): void;
   /** The file is a log that the player can show as a run. */
   play(file: File): void;
+}
+
+/** The file that was last opened. */
+let latest: File | undefined;
+
+/** Where the file of the browser's current history entry is stored; empty if it has none. */
+function keptAddress(): string {
+  const { checked } = fieldsOf(window.history.state);
+  return typeof checked === "string" ? checked : "";
+}
+
+async function keepForReload(file: File): Promise<void> {
+  if (file === latest) return;
+  latest = file;
+  window.history.replaceState(null, "");
+  const checked = await keepRecording(file);
+  if (file === latest && window.location.hash === `#${HISTORY}`)
+    window.history.replaceState({ checked }, "");
 }
 
 /** Pauses and hides the player, and shows the checker, with a file if one is given. */
@@ -47,10 +67,14 @@ export async function showHistory(
         listener.leave();
         if (event instanceof CustomEvent) player.showOperation(Number(event.detail));
       });
+      view.addEventListener("opened", (event) => {
+        if (event instanceof CustomEvent && event.detail instanceof File)
+          void keepForReload(event.detail);
+      });
       player.after(view);
       holdsWork(
         siteTexts.checkedHistory,
-        () => document.querySelector<View>(TAG)?.hasFile ?? false,
+        () => (document.querySelector<View>(TAG)?.hasFile ?? false) && keptAddress() === "",
       );
     }
     player.clock?.pause();
@@ -59,6 +83,10 @@ export async function showHistory(
     await view.updateComplete;
     view.focus();
     if (checked) await view.open(checked.file, checked.ofRun, checked.operation);
+    else if (keptAddress() !== "" && !view.hasFile) {
+      const file = await keptRecording(keptAddress());
+      if (file) await view.open((latest = file));
+    }
   } catch (error: unknown) {
     console.error("happens-before: no check of histories", error);
     player.say(texts.checkerNotFetched);

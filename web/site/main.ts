@@ -4,6 +4,7 @@
 import { HappensBefore } from "../player/element/player.js";
 import * as texts from "../texts/site.js";
 import { adopt } from "../shared/sheets.js";
+import { fieldsOf } from "../shared/store.js";
 import BANNER_STYLE from "./banner.css?inline";
 import { BrowserHistory, keptHere } from "./browser-history.js";
 import { StoredCode } from "./course/code-keeper.js";
@@ -14,6 +15,7 @@ import type { Checked } from "./history.js";
 import { Notice } from "./offline/notice.js";
 import type { NoticeHost } from "./offline/notice.js";
 import { offline } from "./offline/offline.js";
+import { watchStorage } from "./offline/storage-warning.js";
 import { holdsWork } from "./offline/unsaved-work.js";
 import { Pages } from "./pages/pages.js";
 import { Router } from "./router.js";
@@ -54,9 +56,7 @@ function start(lab: HappensBefore): void {
 
   lab.addEventListener("choose", (event) => destinations.scenarioChosen(nameOf(event)));
   lab.addEventListener("history", (event) => destinations.openChecker(checkedOf(event)));
-  lab.addEventListener("ready", () => {
-    if (!lab.hidden) document.title = texts.pageTitle(titleOf(lab.scenario));
-  });
+  followTitle(lab);
   // A link makes a new entry, so this is the last chance to save the current one.
   document.addEventListener("click", (event) => {
     if (!event.composedPath().some((target) => target instanceof HTMLAnchorElement)) return;
@@ -66,10 +66,24 @@ function start(lab: HappensBefore): void {
   document.querySelector(".site-theme")?.addEventListener("click", () => lab.cycleTheme());
   window.addEventListener("popstate", () => router.open());
 
+  watchStorage();
   router.open();
   keepForOffline(lab, router, {
     save: () => browserHistory.save(),
     hasFailed: () => pages.hasFailed || (!lab.hidden && lab.session === undefined),
+  });
+}
+
+/** The tab has the scenario's title, also after a design has been renamed. A lesson gives it its own. */
+function followTitle(lab: HappensBefore): void {
+  let titled = "";
+  const show = (): void => {
+    titled = lab.scenario;
+    if (!lab.hidden) document.title = texts.pageTitle(titleOf(titled));
+  };
+  lab.addEventListener("ready", show);
+  lab.addEventListener("update", () => {
+    if (lab.scenario !== titled && lab.session && !lab.guide?.foot) show();
   });
 }
 
@@ -115,6 +129,5 @@ function checkedOf(event: Event): Checked | undefined {
 }
 
 function detailOf(event: Event): Record<string, unknown> {
-  const detail: unknown = event instanceof CustomEvent ? event.detail : undefined;
-  return typeof detail === "object" && detail !== null ? { ...detail } : {};
+  return fieldsOf(event instanceof CustomEvent ? event.detail : undefined);
 }

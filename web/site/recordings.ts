@@ -1,4 +1,4 @@
-// Recordings that were opened stay in this browser, the latest few, so that a reload and the way
+// Recordings and histories that were opened stay in this browser, the latest few, so that a reload and the way
 // back find them again. Nothing leaves the browser. Without its cache they are not kept.
 
 const CACHE = "recordings";

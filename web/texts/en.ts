@@ -49,4 +49,5 @@ export * from "./en/stage.js";
 export * from "./en/tasks.js";
 export * from "./en/traces.js";
 export * from "./en/units.js";
+export * from "./en/versions.js";
 export * from "./en/widget.js";

@@ -23,6 +23,7 @@ export const overviewTab = "Overview";
 export const whatThisIs = "A course, and a simulator that runs in your browser.";
 export const waysOn = "Where to begin";
 export const startLearning = "Start the course";
+export const continueLearning = "Continue the course";
 export const everyLesson = "All lessons";
 export const welcomeHeading = "This is a live Raft cluster";
 export const welcomeText =
@@ -69,10 +70,16 @@ export const openNewTab = "Open a new tab";
 export const discardAndReload = "Discard and reload";
 export const unappliedDraft = "the draft in the scenario editor";
 export const unkeptRun = "the run that is open";
-export const unstoredProgress = "the progress that this browser could not store";
-export const unstoredPlaylist = "your playlist";
+export const unstoredWork = "the work that this browser could not store";
 export const classResults = "the table of results";
 export const checkedHistory = "the history that you are checking";
+
+export const workNotStored =
+  "This browser did not save your latest work, because its storage is full or switched off. Export your work before you close or reload this page.";
+export const workMayBeDeleted =
+  "Your work is saved only in this browser, which may delete it. Safari does that after a week without a visit, unless you add this site to the Home Screen or the Dock.";
+export const exportYourWork = "Export your work";
+export const closeWarning = "Close";
 
 // Under `npm start`, while the first screen is served and the rest is not built yet.
 export const stillBuilding =

@@ -5,6 +5,7 @@ import { PHONE, WIDE } from "../player.js";
 import type { Tag } from "../tag.js";
 import { faultsOfAnswers, faultsOnScreen, whatIsShown } from "./invariants.js";
 import type { Fault } from "./watch.js";
+import { Work } from "./work.js";
 
 const WINDOWS = [
   WIDE,
@@ -39,13 +40,13 @@ export class Walker {
   readonly #player: Locator;
   readonly #steps: string[] = [];
   readonly #isBlock: boolean;
-  /** The last word that was typed into the code editor. */
-  #typed = "";
+  readonly #work: Work;
 
   constructor(page: Page, draw: (limit: number) => number, isBlock: boolean) {
     this.#page = page;
     this.#draw = draw;
     this.#isBlock = isBlock;
+    this.#work = new Work(page);
     this.#player = page.locator("happens-before:not(.twin)").first();
   }
 
@@ -73,12 +74,19 @@ export class Walker {
       () => this.#type(),
       () => this.#addPart(),
       () => this.#leaveAndReturn(),
+      () => this.#closeAndReturn(),
+      () => this.#transfer(),
+      () => this.#startOver(),
     ];
     const steps = [...everywhere, ...(this.#isBlock ? [() => this.#reloadBlock()] : inPlayground)];
     await this.#pick(steps)?.();
     await this.#settle();
     const faults = await this.#player.evaluate(faultsOnScreen);
-    if (!this.#isBlock) faults.push(...(await this.#player.evaluate(faultsOfAnswers)));
+    if (!this.#isBlock)
+      faults.push(
+        ...(await this.#player.evaluate(faultsOfAnswers)),
+        ...(await this.#work.faults()),
+      );
     for (const fault of faults) this.report(fault);
     await this.#closeOverlays();
   }
@@ -247,14 +255,49 @@ export class Walker {
   async #type() {
     const editor = await this.#editor();
     if (editor === undefined) return;
-    this.#typed = `word${this.#steps.length}`;
-    this.#steps.push(`type ${this.#typed}`);
+    const word = `word${this.#steps.length}x`;
+    this.#steps.push(`type ${word}`);
     await editor.press("ControlOrMeta+Home");
-    await this.#page.keyboard.type(`// ${this.#typed}\n`);
+    await this.#page.keyboard.type(`// ${word}\n`);
+    this.#work.typed.add(word);
     await this.#goAwayAndBack();
     const code = await (await this.#editor())?.innerText();
-    if (!code?.includes(this.#typed))
-      this.report({ kind: "typed code is lost", detail: this.#typed });
+    if (!code?.includes(word)) this.report({ kind: "typed code is lost", detail: word });
+  }
+
+  async #startOver() {
+    if (!(await this.#player.evaluate((lab: HappensBefore) => lab.goals.isEdited))) return;
+    this.#steps.push("start over");
+    await this.#player.evaluate((lab: HappensBefore) => lab.goals.startOver());
+    await this.#settle();
+    await this.#type();
+  }
+
+  /** Returns without the state of the history's entry, and to a lesson by the home page's link. */
+  async #closeAndReturn() {
+    const page = this.#page;
+    const address = page.url();
+    const stepOf = () =>
+      this.#player.evaluate((lab: HappensBefore) => JSON.stringify(lab.guide?.origin));
+    const step = await stepOf();
+    const isAtEnd = (await this.#visible(":is(.stop.current, .card-body) .takeaway").count()) > 0;
+    const continues = address.includes("#course/") && !isAtEnd;
+    this.#steps.push(continues ? "close, and continue" : "close, and return");
+    await page.goto("about:blank");
+    await page.goto("./#glossary");
+    await page.locator(".page h1").waitFor();
+    await page.goto(continues ? "./#start" : address);
+    await this.#settle();
+    if (continues && (await stepOf()) !== step)
+      this.report({ kind: "Continue leads elsewhere", detail: `${address} became ${page.url()}` });
+  }
+
+  async #transfer() {
+    const isEmptied = this.#draw(2) === 0;
+    this.#steps.push(isEmptied ? "move the work to an empty browser" : "import an older export");
+    await this.#page.evaluate(() => document.querySelector<HTMLElement>("nav a")?.click());
+    await this.#work.transfer(isEmptied);
+    await this.#page.goBack();
   }
 
   async #leaveAndReturn() {

@@ -33,6 +33,7 @@ const titles = () => ({
   explore: texts.findABreakingSeed,
   inquiry: texts.answersTitle,
   "self-test": texts.selfTest,
+  versions: texts.earlierVersions,
   differs: texts.runDiffersFromLink,
 });
 
@@ -78,7 +79,7 @@ const NOT_FOR_RECORDINGS: readonly DialogKind[] = [
   "settings",
 ];
 /** These need no run, so they also open when the scenario has an error. */
-const WITHOUT_RUN: readonly DialogKind[] = ["new", "reference"];
+const WITHOUT_RUN: readonly DialogKind[] = ["new", "reference", "versions"];
 /** A task is solved with these, and they may cover it, so they repeat it. */
 const FOR_TASKS: readonly DialogKind[] = ["settings", "partition", "clients", "chaos"];
 const HOLD = "dialog";

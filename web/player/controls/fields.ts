@@ -103,3 +103,10 @@ export function choiceField(
     ${words.map((word, place) => html`<option .selected=${live(place === chosen)}>${word}</option>`)}
   </select>`;
 }
+
+/** A listener for a button that starts and stops something, which a double click would start and stop. */
+export const singleClick =
+  (press: () => void) =>
+  ({ detail }: MouseEvent): void => {
+    if (detail < 2) press();
+  };

@@ -11,6 +11,8 @@ import type { Opening } from "../../engine/opening.js";
 import { chooseFile, isRecording, readRecording, textIn } from "../../engine/recording.js";
 import { firstDifference } from "../../engine/replay.js";
 import { clockText } from "../../shared/format.js";
+import { keep } from "../../shared/versions.js";
+import { scenarioSlot } from "../scenario/slot.js";
 import type { Controller } from "../session/controller.js";
 import type { Dialogs } from "./dialogs.js";
 import type { Toast } from "./toast.js";
@@ -45,6 +47,9 @@ export class Opener {
   /** The scenario before the user's edits, if it has goals. Otherwise it is empty. */
   original = "";
 
+  /** The scenario that the user has last brought or typed, as opposed to one that they were given. */
+  ownText = "";
+
   readonly #deps: OpenerDeps;
   /** Counts requests, so that a file that is still being read gives way to a later request. */
   #requests = 0;
@@ -77,14 +82,27 @@ export class Opener {
     else if (isDesign(text) && this.#deps.shell.hasRoomForPanel) this.#deps.panel.open("design");
   }
 
-  async openFile(file: File, opening: Opening = { playing: true }): Promise<void> {
+  /** Plays a scenario of the user's own, which the playground keeps. */
+  chooseOwn(text: string): void {
+    if (this.#deps.shell.lab) keep(scenarioSlot(text), text);
+    this.ownText = text;
+    this.choose(text);
+  }
+
+  /** Opens a file that the user has chosen or dropped. */
+  importFile(file: File): void {
+    void this.openFile(file, { playing: true }, true);
+  }
+
+  async openFile(file: File, opening: Opening = { playing: true }, isOwn = false): Promise<void> {
     this.#requests += 1;
     const request = this.#requests;
     try {
       const text = await textIn(file);
       if (request !== this.#requests) return;
       if (text !== undefined) {
-        this.choose(text);
+        if (isOwn) this.chooseOwn(text);
+        else this.choose(text);
         return;
       }
       if (this.#deps.shell.lab && !(await isRecording(file))) {
@@ -112,7 +130,7 @@ export class Opener {
 
   /** Lets the user pick a scenario or a recording from their disk. */
   pickFile(): void {
-    chooseFile((file) => void this.openFile(file));
+    chooseFile((file) => this.importFile(file));
   }
 
   /** Opens the current scenario again, after the engine has failed on it. */

@@ -8,6 +8,7 @@ import type { Fork } from "../features/compare/fork.js";
 import type { CurrentRun } from "../session/current-run.js";
 import type { Actions } from "../controls/actions.js";
 import type { Edits } from "../controls/edits.js";
+import type { ScriptPane } from "../features/editor/script.js";
 import type { Goals } from "../features/tasks/goals.js";
 import type { Pointer } from "../features/input/pointer.js";
 import type { Opener } from "../controls/opener.js";
@@ -30,10 +31,19 @@ export interface EditingDeps {
   readonly fork: Fork;
   readonly actions: Actions;
   readonly pointer: Pointer;
+  readonly script: ScriptPane;
 }
 
 type Kind =
-  "partition" | "settings" | "explore" | "clients" | "chaos" | "new" | "protocols" | "inquiry";
+  | "partition"
+  | "settings"
+  | "explore"
+  | "clients"
+  | "chaos"
+  | "new"
+  | "protocols"
+  | "inquiry"
+  | "versions";
 
 export function editingDialogs(deps: EditingDeps): Record<Kind, BodyFactory> {
   let answers: Answers | undefined;
@@ -44,6 +54,8 @@ export function editingDialogs(deps: EditingDeps): Record<Kind, BodyFactory> {
       answers ??= new loaded.Answers(deps);
       return answers.about(question);
     },
+    versions: async (subject) =>
+      new (await import("../features/editor/versions.js")).VersionList(deps, subject),
     partition: () => new PartitionForm(deps),
     settings: async (subject) =>
       new (await import("../features/settings/settings.js")).Settings(deps, subject),

@@ -5,12 +5,15 @@ import { html } from "lit";
 import { Palette, paletteEntries, paletteTemplate } from "./commands.js";
 import type { CommandDeps } from "./commands.js";
 import type { BodyFactory } from "../controls/dialogs.js";
+import type { ScriptPane } from "../features/editor/script.js";
 import { helpTemplate } from "./help.js";
 import { SelfTest } from "./self-test.js";
 
 type Kind = "help" | "self-test" | "reference" | "palette" | "share";
 
-export function generalDialogs(deps: CommandDeps): Record<Kind, BodyFactory> {
+export function generalDialogs(
+  deps: CommandDeps & { readonly script: ScriptPane },
+): Record<Kind, BodyFactory> {
   return {
     help: () => ({ template: () => helpTemplate(deps) }),
     "self-test": () => new SelfTest(deps),

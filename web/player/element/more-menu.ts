@@ -157,6 +157,6 @@ function toolEntries(deps: MoreDeps): Entry[] {
     shell.lab && command(deps, texts.eventLog, "E", "!transcript"),
     shell.lab && plainEntry(texts.checkAHistoryMenu, () => checkHistoryFile(shell)),
     plainEntry(texts.newScenario, () => dialogs.open("new")),
-    plainEntry(texts.openARecordingMenu, () => deps.opener.pickFile()),
+    plainEntry(texts.openAFileMenu, () => deps.opener.pickFile()),
   ]);
 }

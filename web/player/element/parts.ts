@@ -68,6 +68,7 @@ export interface Parts {
   readonly script: ScriptPane;
   readonly goals: Goals;
   readonly views: Views;
+  readonly fork: Fork;
   readonly projector: Projector;
   readonly loop: RenderLoop;
   readonly render: () => TemplateResult;
@@ -240,6 +241,7 @@ export function createParts(shell: Shell): Parts {
     preview,
     dialogs,
     playback,
+    opener,
     edits,
     fork,
     actions,
@@ -251,6 +253,7 @@ export function createParts(shell: Shell): Parts {
     toast,
     panel,
     menus,
+    dialogs,
     opener,
     edits,
     script,
@@ -283,6 +286,7 @@ export function createParts(shell: Shell): Parts {
       fork,
       actions,
       pointer,
+      script,
     }),
     ...explainingDialogs({
       shell,
@@ -310,6 +314,7 @@ export function createParts(shell: Shell): Parts {
       fork,
       actions,
       bar,
+      script,
     }),
   };
   const shortcut = (event: KeyboardEvent): boolean =>
@@ -387,7 +392,7 @@ export function createParts(shell: Shell): Parts {
   element.addEventListener("keydown", (event) =>
     routeKey({ panel, dialogs, menus, pointer, tools, shortcut }, event),
   );
-  acceptDrops(element, (file) => void opener.openFile(file));
+  acceptDrops(element, (file) => opener.importFile(file));
   element.addController({
     hostConnected: () => {
       shell.measure();
@@ -460,6 +465,7 @@ export function createParts(shell: Shell): Parts {
     script,
     goals,
     views,
+    fork,
     projector,
     loop,
     render,

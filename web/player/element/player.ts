@@ -20,6 +20,8 @@ import { Shell } from "../session/shell.js";
 import type { LiveStage } from "../views/stage/live-stage.js";
 import { styles } from "./styles.js";
 import type { Timeline } from "../views/timeline/timeline.js";
+import { restoreWorkspace, workspaceOf } from "./workspace.js";
+import type { Workspace } from "./workspace.js";
 import type { Mode } from "../controls/views.js";
 
 export class HappensBefore extends LitElement {
@@ -121,7 +123,12 @@ export class HappensBefore extends LitElement {
     return this.#parts.script.unappliedDraft;
   }
 
-  /** Opens the editor with such a draft. */
+  /** What the editor holds while there is no run, because the scenario has errors. */
+  get refusedDraft(): string | undefined {
+    return this.session ? undefined : this.#parts.script.typed;
+  }
+
+  /** Opens the editor with a draft that was never applied. */
   reopenDraft(draft: string): void {
     this.whenOpen(() => this.#parts.script.reopen(draft));
   }
@@ -211,6 +218,15 @@ export class HappensBefore extends LitElement {
   /** Selects the last event of a client operation in the space-time diagram. */
   showOperation(operation: number): void {
     this.#parts.views.showOperation(operation);
+  }
+
+  get workspace(): Workspace {
+    return workspaceOf(this.#parts);
+  }
+
+  restoreWorkspace(workspace: Workspace): void {
+    restoreWorkspace(this.#parts, workspace);
+    this.requestUpdate();
   }
 
   get guide(): Guide | undefined {

@@ -27,6 +27,8 @@ export interface Exercise {
   holdsBack?(goal: string): boolean;
   /** Whether it has only ever been done with "Run the solution". */
   usedSolution?(goal: string): boolean;
+  /** The program with which the goal has been reached by today's rules, if any. */
+  solvedWith?(goal: string): string | undefined;
   /** `scenario` is the text whose run has reached the goal. */
   markDone(goal: string, how: { readonly scenario: string; readonly usedSolution: boolean }): void;
 }
@@ -79,8 +81,8 @@ export interface GoalTemplates {
 
 /** Where one program of the user's is stored. */
 export interface CodeSlot {
-  /** What it is stored under. */
-  readonly key: string;
+  /** The slot of its versions, and then the slots that it had in earlier releases. */
+  readonly keys: readonly [string, ...string[]];
   /** The program that opens if the user has not written one here yet, if that is the same for all. */
   readonly initial?: string;
   read(): string | undefined;
@@ -92,13 +94,16 @@ export interface CodeSlot {
 export interface CodeKeeper {
   /** Returns false if the browser has refused to store it. */
   keep(code: string): boolean;
-  /** Why the stored code of the user's is not on screen, if there is any such. */
-  readonly otherVersion: "stored" | "replaced" | undefined;
+  /** Where the versions of the program on stage are, if there is one. */
+  readonly slots: CodeSlot["keys"] | undefined;
+  /** Whether the user's latest code is not what is on screen. */
+  readonly hasOtherCode: boolean;
+  /** The code on screen, if it is not in the scenario yet. */
+  readonly draft: string | undefined;
   /** The user's own program for this scenario's workload, if they have one. */
   codeFor(scenario: string): string | undefined;
-  restore(): void;
-  /** Forgets the version that was replaced. */
-  discard(): void;
+  /** Puts this code on stage, or else the user's latest. */
+  restore(code?: string): void;
 }
 
 /** The task that a run answers: a step of the course, as `LESSON/NUMBER`, or a scenario with goals. */

@@ -19,8 +19,10 @@ const PAGES = [
 export const OWN_NODE = "own-node";
 /** The name of the user's last design, or of a new one. */
 export const OWN_SYSTEM = "design";
-/** The detail of the course page's address that opens its export form. No lesson has this name. */
-export const EXPORT = "export";
+/** The details of the course page's address that open its export form, for all work or for what a teacher
+ * needs. No lesson has these names. */
+export const [EXPORT, HAND_IN] = ["export", "hand-in"];
+export const isExport = (detail: string): boolean => detail === EXPORT || detail === HAND_IN;
 const PLAYLIST = "playlist=";
 
 /** A step keeps its released address when it moves. For each lesson with such a step, these are the
@@ -61,7 +63,7 @@ export function routeOf(hash: string): Route {
   const fragment = hash.replace(/^#\/?/, "");
   const [first = "", second = "", third = "", fourth = ""] = fragment.split("/");
   if (hash === `#${HISTORY}`) return { kind: "history" };
-  if (first === "course" && second !== "" && second !== EXPORT) return lessonRoute(second, third);
+  if (first === "course" && second !== "" && !isExport(second)) return lessonRoute(second, third);
   if (first === "route" && third !== "")
     return { ...lessonRoute(third, fourth), via: decoded(second) };
   if (first.startsWith(PLAYLIST))

@@ -2,7 +2,7 @@
 
 import { taskKeys } from "./keys.js";
 import type { Lesson, LessonTask, Step } from "./model.js";
-import type { ProgressFile } from "./progress-file.js";
+import type { Achieved } from "./progress-file.js";
 import type { Proof } from "./proof.js";
 
 export interface CourseTask {
@@ -30,7 +30,7 @@ export function formerTaskOf({ lesson, task: { was } }: CourseTask): CourseTask 
 
 /** The file's claims, and how many of its tasks are not in these lessons. */
 export function claimsIn(
-  file: ProgressFile,
+  file: Achieved,
   lessons: readonly Lesson[],
 ): { claims: Claim[]; unknown: number } {
   const unknown = new Set(file.tasks.keys());

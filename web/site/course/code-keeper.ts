@@ -1,5 +1,4 @@
-// Stores the user's program while it is typed. A version is replaced only by one that was written on top
-// of it. If it was not, as after "Start over" or in a second tab, the replaced version is kept too.
+// Follows the program on stage, and hands what the user types to the keeper of versions.
 
 import { runsProgram } from "../../engine/builds.js";
 import { Engine, loadEngine } from "../../engine/engine.js";
@@ -7,19 +6,18 @@ import type { HappensBefore } from "../../player/element/player.js";
 import { codeOf } from "../../player/scenario/program.js";
 import { readSetting } from "../../player/scenario/setting-lines.js";
 import type { CodeKeeper, CodeSlot } from "../../player/session/guide.js";
-import { erase, isStored, read, write } from "./store.js";
+import { read, write } from "../../shared/store.js";
+import { keep, OWN_CODE, versionsOf } from "../../shared/versions.js";
 
 /** The workload for which the user last wrote a node of their own. */
 const OWN_WORKLOAD_KEY = "own-workload";
-
-const replacedKey = ({ key }: CodeSlot): string => `replaced.${key}`;
 
 const workloadOf = (scenario: string): string => readSetting(scenario, "set workload") ?? "echo";
 
 /** Outside the course, the user has one program for each workload. */
 export function ownSlot(scenario: string): CodeSlot {
-  const key = `own-code.${workloadOf(scenario)}`;
-  return { key, read: () => read(key), isGiven: (code) => code === "" };
+  const key = OWN_CODE + workloadOf(scenario);
+  return { keys: [key], read: () => versionsOf(key)[0]?.text, isGiven: (code) => code === "" };
 }
 
 export const lastOwnWorkload = (): string | undefined => read(OWN_WORKLOAD_KEY);
@@ -54,7 +52,6 @@ export class StoredCode implements CodeKeeper {
     return this.#slot !== undefined && this.#shown === (this.#slot.read() ?? this.#slot.initial);
   }
 
-  /** The code on screen, if it is not in the scenario yet. */
   get draft(): string | undefined {
     return this.#slot && this.#shown !== codeOf(this.#seen.scenario) ? this.#shown : undefined;
   }
@@ -63,56 +60,40 @@ export class StoredCode implements CodeKeeper {
     return ownSlot(scenario).read();
   }
 
-  get otherVersion(): "stored" | "replaced" | undefined {
-    const slot = this.#slot;
-    if (slot === undefined) return undefined;
-    if ((slot.read() ?? this.#shown) !== this.#shown) return "stored";
-    return (read(replacedKey(slot)) ?? this.#shown) === this.#shown ? undefined : "replaced";
+  get slots(): CodeSlot["keys"] | undefined {
+    return this.#slot?.keys;
+  }
+
+  get hasOtherCode(): boolean {
+    return (this.#slot?.read() ?? this.#shown) !== this.#shown;
   }
 
   keep(typed: string): boolean {
     const [slot, before, code] = [this.#slot, this.#shown, typed.trimEnd()];
     if (slot === undefined) return false;
-    const stored = read(slot.key);
-    // An editor that has been emptied is about to get other code, which is not based on the old.
     this.#shown = code;
-    if (code === "" || code === stored) return isStored(slot.key);
-    if (stored !== undefined && stored !== before) write(replacedKey(slot), stored);
-    write(slot.key, code);
     if (!this.#lab.guide?.codeSlot) write(OWN_WORKLOAD_KEY, workloadOf(this.#seen.scenario));
-    return isStored(slot.key);
+    return keep(slot.keys[0], code, before);
   }
 
-  restore(): void {
-    const slot = this.#slot;
-    const isStoredOne = this.otherVersion === "stored";
-    const code = slot && (isStoredOne ? slot.read() : read(replacedKey(slot)));
-    if (slot === undefined || code === undefined) return;
-    // The two versions change places.
-    if (!isStoredOne) {
-      write(replacedKey(slot), this.#shown);
-      write(slot.key, code);
-    }
+  restore(code = this.#slot?.read()): void {
+    if (this.#slot === undefined || code === undefined) return;
+    keep(this.#slot.keys[0], code);
     this.#shown = code;
     this.#lab.open(Engine.with_program(this.#lab.scenario, code));
-  }
-
-  discard(): void {
-    if (this.#slot) erase(replacedKey(this.#slot));
-    this.#lab.requestUpdate();
   }
 
   /** Also stores a program that was edited as part of the scenario. One that is merely opened may be old,
    * or somebody else's. */
   #follow(): void {
     const { session, scenario, guide } = this.#lab;
-    const [seen, oldKey] = [this.#seen, this.#slot?.key];
+    const [seen, oldKey] = [this.#seen, this.#slot?.keys[0]];
     if (session === seen.session && scenario === seen.scenario) return;
     this.#seen = { session, scenario };
     this.#slot = runsProgram(scenario) ? (guide?.codeSlot ?? ownSlot(scenario)) : undefined;
     if (this.#slot === undefined) return;
     const code = codeOf(scenario);
-    const isEdit = session === seen.session && this.#slot.key === oldKey;
+    const isEdit = session === seen.session && this.#slot.keys[0] === oldKey;
     if (isEdit && code === codeOf(seen.scenario)) return;
     if (!isEdit) this.#opened = code;
     else if (!this.#slot.isGiven(code) && code !== this.#opened) this.keep(code);

@@ -26,19 +26,19 @@ function assignmentCalled(name: string): CourseRoute | undefined {
 }
 
 export class Itinerary {
+  readonly course: Course;
   /** Undefined for the whole course. */
   readonly route: CourseRoute | undefined;
   readonly isAssignment: boolean;
   readonly lessons: readonly Lesson[];
   /** The names in an assignment that are no lessons of this course. */
   readonly missing: readonly string[];
-  readonly #routes: readonly CourseRoute[];
 
   constructor(course: Course, route?: CourseRoute) {
     const all = lessonsOf(course);
     const names = route?.stages.map(({ lesson }) => lesson);
+    this.course = course;
     this.route = route;
-    this.#routes = route ? [route] : course.routes;
     this.isAssignment = route !== undefined && !course.routes.includes(route);
     this.lessons = names?.flatMap((name) => all.find((it) => it.name === name) ?? []) ?? all;
     this.missing = names?.filter((name) => all.every((it) => it.name !== name)) ?? [];
@@ -48,6 +48,11 @@ export class Itinerary {
   static called(course: Course, name: string): Itinerary | undefined {
     const route = course.routes.find((it) => it.name === name) ?? assignmentCalled(name);
     return route && new Itinerary(course, route);
+  }
+
+  /** Empty for the whole course. */
+  get name(): string {
+    return this.route?.name ?? "";
   }
 
   get title(): string {
@@ -75,7 +80,7 @@ export class Itinerary {
 
   /** Each set of steps with which a lesson is finished. In the whole course, any route's will do. */
   waysThrough(lesson: Lesson): (readonly Step[])[] {
-    const stages = this.#routes
+    const stages = (this.route ? [this.route] : this.course.routes)
       .flatMap((it) => it.stages)
       .filter((it) => it.lesson === lesson.name);
     const ways = stages.map(({ skipped }) =>

@@ -15,7 +15,15 @@ const PROGRESS: ProgressFile = {
     ["paxos/One round/Lose.", { version: 1, patch: [], usedSolution: true }],
     ["__proto__", null],
   ]),
-  code: new Map([["echo/Echo", "a();\n\tb();"]]),
+  answers: new Map([["paxos/One round/Win.", "Two"]]),
+  watched: new Set(["paxos/One round/Watch."]),
+  doneEarlier: new Set(["paxos/One round/Lose."]),
+  reached: new Set(["paxos/One round"]),
+  reviews: new Map([["paxos", { during: "flp", atMs: 5, wasRight: true }]]),
+  places: new Map([["Week 3:paxos", { step: "paxos/One round", isAtEnd: false, atMs: 7 }]]),
+  versions: new Map([["code.echo/Echo", [{ text: "a();\n\tb();", savedMs: 9 }]]]),
+  designs: new Map([["id", { name: "Shop", text: "protocol system\n", savedMs: 3 }]]),
+  goals: new Map([["Mine: Win.", false]]),
 };
 const TEXT = progressText(PROGRESS);
 
@@ -43,6 +51,14 @@ test.each([1, 2])("a proof that names no version has that of its file, %i", asyn
   expect([file.version, file.tasks.get("a")?.version]).toEqual([version, version]);
 });
 
+test("the field code has each step's latest program, which is all that an older file has", async () => {
+  const { versions: _, ...older } = JSON.parse(TEXT);
+  expect(older.code).toEqual({ "echo/Echo": "a();\n\tb();" });
+  expect([...(await read(JSON.stringify(older))).versions]).toEqual([
+    ["code.echo/Echo", [{ text: "a();\n\tb();", savedMs: 0 }]],
+  ]);
+});
+
 test("a progress file that cannot be used is still told from other files", async () => {
   const contents = [TEXT.slice(0, 60), utf16(`\uFEFF${TEXT}`), "%PDF", ""];
   const found = await Promise.all(contents.map((it) => resemblesProgressFile(new Blob([it]))));
@@ -66,7 +82,10 @@ test.each([
     "“a” in its field “tasks”",
     withField("tasks", { a: { version: 0, patch: [], usedSolution: false } }),
   ],
-  ["“a/b” in its field “code”", withField("code", { "a/b": "x".repeat(500_000) })],
+  ["“course” in its field “versions”", withField("versions", { course: [] })],
+  ["“code.a” in its field “versions”", withField("versions", { "code.a": [{ text: "a" }] })],
+  ["“id” in its field “designs”", withField("designs", { id: "protocol system" })],
+  ["“reached” is missing", withField("reached", [7])],
   ["more than 10000 entries", withField("tasks", manyTasks)],
   ["larger than 10 MB", new Uint8Array(11e6)],
 ])("an error names the file, and says: %s", async (cause, content) => {

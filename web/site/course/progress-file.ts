@@ -1,21 +1,47 @@
-// The file that holds a learner's progress and code. Its format is in
+// The file that holds a learner's progress, programs and designs. Its format is in
 // docs/reference/assignments-and-grading.md.
 
+import { readDesign } from "../../player/features/design/saved-designs.js";
+import type { StoredDesign } from "../../player/features/design/saved-designs.js";
+import { isSlot, readVersion, STEP_CODE } from "../../shared/versions.js";
+import type { Version } from "../../shared/versions.js";
 import * as texts from "../../texts/pages.js";
+import { readAsked } from "./asked.js";
+import type { Asked } from "./asked.js";
+import { readPlace } from "./places.js";
+import type { Place } from "./places.js";
 import { isVersion, readProof, VERSION } from "./proof.js";
 import type { Proof } from "./proof.js";
 
-export interface ProgressFile {
-  readonly version: number;
-  readonly name: string;
-  /** When it was exported, in ISO 8601; may be empty. */
-  readonly exported: string;
+/** What a learner has done in the course. */
+export interface Achieved {
   /** The words of the chosen option, by lesson. */
   readonly predictions: ReadonlyMap<string, string>;
   /** The completed tasks, by key. Those done before proofs were kept have none. */
   readonly tasks: ReadonlyMap<string, Proof | null>;
-  /** Programs, by the step's key. */
-  readonly code: ReadonlyMap<string, string>;
+  /** The words of the first answer to a task's question, by the task's key. */
+  readonly answers: ReadonlyMap<string, string>;
+  /** The keys of the tasks that have been watched. */
+  readonly watched: ReadonlySet<string>;
+  /** The keys of the tasks that were done in a release that did not record steps. */
+  readonly doneEarlier: ReadonlySet<string>;
+  /** The keys of the steps that have been reached. */
+  readonly reached: ReadonlySet<string>;
+}
+
+export interface ProgressFile extends Achieved {
+  readonly version: number;
+  readonly name: string;
+  /** When it was exported, in ISO 8601; may be empty. */
+  readonly exported: string;
+  /** When each prediction was last asked, by lesson. */
+  readonly reviews: ReadonlyMap<string, Asked>;
+  readonly places: ReadonlyMap<string, Place>;
+  /** Typed texts, by slot. */
+  readonly versions: ReadonlyMap<string, readonly Version[]>;
+  readonly designs: ReadonlyMap<string, StoredDesign>;
+  /** The goals that were reached outside the course, and whether that took the given solution. */
+  readonly goals: ReadonlyMap<string, boolean>;
 }
 
 /** Why a file cannot be used, in words for the user. */
@@ -25,6 +51,8 @@ const FORMAT = "happens-before progress";
 /** More than a browser's storage can hold. */
 const LARGEST_MB = 10;
 const MOST_ENTRIES = 10_000;
+/** Of one text. Only imports give it more than ten. */
+const MOST_VERSIONS = 1000;
 /** As for the scenario in a link. */
 const LONGEST_TEXT = 400_000;
 export const LONGEST_NAME = 100;
@@ -33,17 +61,16 @@ const LONGEST_QUOTE = 80;
 const START_BYTES = 200;
 
 export function progressText(progress: ProgressFile): string {
-  const { version, name, exported, predictions, tasks, code } = progress;
-  const file = {
-    format: FORMAT,
-    version,
-    name,
-    exported,
-    predictions: Object.fromEntries(predictions),
-    tasks: Object.fromEntries(tasks),
-    code: Object.fromEntries(code),
-  };
-  return `${JSON.stringify(file, undefined, 2)}\n`;
+  const code = [...progress.versions].flatMap(([slot, [latest]]) =>
+    latest && slot.startsWith(STEP_CODE) ? [[slot.slice(STEP_CODE.length), latest.text]] : [],
+  );
+  const file = { format: FORMAT, ...progress, code: Object.fromEntries(code) };
+  return `${JSON.stringify(file, plainly, 2)}\n`;
+}
+
+function plainly(_key: string, value: unknown): unknown {
+  if (value instanceof Map) return Object.fromEntries(value);
+  return value instanceof Set ? [...value] : value;
 }
 
 /** Throws `BadFile`, whose message names the file and the cause. */
@@ -71,7 +98,8 @@ function decoded(bytes: Uint8Array): string {
 }
 
 function progressIn(text: string): ProgressFile {
-  const { format, version, name, exported, predictions, tasks, code } = fieldsOf(text);
+  const fields = fieldsOf(text);
+  const { format, version, name, exported } = fields;
   if (format !== FORMAT) throw new BadFile(texts.notAProgressFile);
   if (!isVersion(version)) throw new BadFile(texts.badField("version"));
   if (version > VERSION) throw new BadFile(texts.fileIsNewer);
@@ -82,10 +110,43 @@ function progressIn(text: string): ProgressFile {
     version,
     name: name.replaceAll(/[\s\p{Cc}]+/gu, " ").trim(),
     exported: Number.isNaN(date.getTime()) ? "" : date.toISOString(),
-    predictions: mapOf("predictions", predictions, readText),
-    tasks: mapOf("tasks", tasks, (task) => readTask(task, version)),
-    code: mapOf("code", code, readText),
+    ...achievedOf(fields, version),
+    reviews: mapOf("reviews", fields["reviews"] ?? {}, readAsked),
+    places: mapOf("places", fields["places"] ?? {}, readPlace),
+    versions: typedTextsOf(fields),
+    designs: mapOf("designs", fields["designs"] ?? {}, readDesign),
+    goals: mapOf("goals", fields["goals"] ?? {}, (it) =>
+      typeof it === "boolean" ? it : undefined,
+    ),
   };
+}
+
+/** A file of an earlier release has only predictions and tasks. */
+function achievedOf(fields: Record<string, unknown>, version: number): Achieved {
+  const predictions = mapOf("predictions", fields["predictions"], readText);
+  const tasks = mapOf("tasks", fields["tasks"], (task) => readTask(task, version));
+  const done = [...tasks].flatMap(([key, proof]) => (proof?.answer === "" ? [] : key));
+  return {
+    predictions,
+    tasks,
+    answers: mapOf("answers", fields["answers"] ?? {}, readText),
+    watched: setOf("watched", fields["watched"] ?? []),
+    doneEarlier: setOf("doneEarlier", fields["doneEarlier"] ?? done),
+    reached: setOf("reached", fields["reached"] ?? []),
+  };
+}
+
+/** A file of an earlier release has only the latest program of each step, without a date. */
+function typedTextsOf({ versions, code }: Record<string, unknown>): Map<string, Version[]> {
+  if (versions !== undefined) return mapOf("versions", versions, readVersions);
+  const programs = [...mapOf("code", code, readText)].filter(([, text]) => text !== "");
+  return new Map(programs.map(([step, text]) => [STEP_CODE + step, [{ text, savedMs: 0 }]]));
+}
+
+function readVersions(value: unknown, slot: string): Version[] | undefined {
+  if (!isSlot(slot) || !Array.isArray(value) || value.length > MOST_VERSIONS) return undefined;
+  const versions = value.flatMap((it) => readVersion(it) ?? []);
+  return versions.length === value.length ? versions : undefined;
 }
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
@@ -117,17 +178,23 @@ function readTask(value: unknown, version: number): Proof | null | undefined {
 function mapOf<T>(
   field: string,
   value: unknown,
-  read: (entry: unknown) => T | undefined,
+  read: (entry: unknown, key: string) => T | undefined,
 ): Map<string, T> {
   if (!isRecord(value)) throw new BadFile(texts.badField(field));
   const keys = Object.keys(value);
   if (keys.length > MOST_ENTRIES) throw new BadFile(texts.tooManyEntries(field, MOST_ENTRIES));
   return new Map(
     keys.map((key) => {
-      const entry = read(value[key]);
+      const entry = read(value[key], key);
       if (entry === undefined)
         throw new BadFile(texts.badEntry(field, key.slice(0, LONGEST_QUOTE)));
       return [key, entry];
     }),
   );
+}
+
+function setOf(field: string, value: unknown): Set<string> {
+  if (!Array.isArray(value) || !value.every((it): it is string => typeof it === "string"))
+    throw new BadFile(texts.badField(field));
+  return new Set(value);
 }

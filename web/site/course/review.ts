@@ -1,33 +1,36 @@
 // Brings a missed prediction back until the reader gets it right. Their first answer stays as it was,
 // because that is what a teacher wants to know.
 
+import { erase, fieldsOf, readJson, write } from "../../shared/store.js";
+import { mergedAsked, readAsked } from "./asked.js";
+import type { Asked } from "./asked.js";
 import type { Lesson } from "./model.js";
 import { progress } from "./progress.js";
-import { erase, readJson, write } from "./store.js";
 
 const STORAGE_KEY = "review";
 /** A question comes back once the reader has moved on to another lesson, or after this long. */
 const WAIT_MS = 3_600_000;
 
-/** The last time that a question was asked. */
-interface Asked {
-  /** The lesson that the reader was working on. */
-  readonly during: string;
-  readonly atMs: number;
-  readonly wasRight: boolean;
+/** By lesson. */
+export function reviews(): Map<string, Asked> {
+  const entries = Object.entries(fieldsOf(readJson(STORAGE_KEY)));
+  return new Map(entries.map(([name, asked]) => [name, readAsked(asked)]));
 }
 
-const stored = (): Record<string, unknown> => ({ ...Object(readJson(STORAGE_KEY)) });
+const save = (all: ReadonlyMap<string, Asked>): void =>
+  write(STORAGE_KEY, JSON.stringify(Object.fromEntries(all)));
 
-function lastAsked({ name }: Lesson): Asked {
-  const { during, atMs, wasRight }: Record<string, unknown> = { ...Object(stored()[name]) };
-  return { during: String(during), atMs: Number(atMs) || 0, wasRight: wasRight === true };
-}
+const lastAsked = ({ name }: Lesson): Asked => readAsked(fieldsOf(readJson(STORAGE_KEY))[name]);
 
 export function noteAnswer(lesson: Lesson, option: number, during = progress.latestLesson): void {
   const wasRight = option === progress.predicted(lesson)?.prediction.answer;
-  const asked: Asked = { during, atMs: Date.now(), wasRight };
-  write(STORAGE_KEY, JSON.stringify({ ...stored(), [lesson.name]: asked }));
+  save(reviews().set(lesson.name, { during, atMs: Date.now(), wasRight }));
+}
+
+export function mergeReviews(added: ReadonlyMap<string, Asked>): void {
+  const all = reviews();
+  for (const [name, asked] of added) all.set(name, mergedAsked(asked, all.get(name) ?? asked));
+  if (added.size > 0) save(all);
 }
 
 /** The lessons whose prediction the reader has missed, and has not got right since. */

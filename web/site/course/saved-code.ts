@@ -1,24 +1,20 @@
-// The programs that the reader has written for a lesson's steps. They stay in this browser, or last
-// only as long as the page where storage is forbidden.
+// Which of the reader's programs belongs to a lesson's step.
 
 import { codeOf } from "../../player/scenario/program.js";
 import { labStageOf } from "../../player/scenario/tasks.js";
 import type { CodeSlot } from "../../player/session/guide.js";
+import { STEP_CODE, versionsOf } from "../../shared/versions.js";
 import { stepKeys } from "./keys.js";
 import type { Lesson, Step } from "./model.js";
-import { read, write } from "./store.js";
 
-/** The code that is saved for this very step, under its present title or a former one. */
-export const codeOfStep = (lesson: Lesson, step: Step): string | undefined =>
-  stepKeys(lesson, step)
-    .map((key) => read(`code.${key}`))
-    .find(Boolean);
-
-const codeKey = (lesson: Lesson, step: Step): string => `code.${stepKeys(lesson, step)[0]}`;
-
-export function setCodeOfStep(lesson: Lesson, step: Step, code: string): void {
-  write(codeKey(lesson, step), code);
+/** The slot for the step's present title, and then those for its former ones. */
+function slotsOfStep(lesson: Lesson, step: Step): [string, ...string[]] {
+  const [present, ...former] = stepKeys(lesson, step);
+  return [STEP_CODE + present, ...former.map((key) => STEP_CODE + key)];
 }
+
+const codeOfStep = (lesson: Lesson, step: Step): string | undefined =>
+  versionsOf(...slotsOfStep(lesson, step))[0]?.text;
 
 const isLabStage = ({ tasks }: Step): boolean => tasks.some(labStageOf);
 
@@ -42,7 +38,7 @@ export function codeSlotOf(lesson: Lesson, step: Step, earlier: readonly Lesson[
   const initial = codeOf(step.text);
   const given = ["", initial, ...step.tasks.map(({ program }) => program?.trimEnd())];
   return {
-    key: codeKey(lesson, step),
+    keys: slotsOfStep(lesson, step),
     initial,
     read: () => savedCode(lesson, step, earlier),
     isGiven: (code) => given.includes(code),

@@ -1,88 +1,79 @@
-// Collects this browser's progress and code for a file, and merges a file into them.
+// Collects this browser's work for a file, and merges a file into it. Merging keeps all that either
+// has, gives the same in either order, and changes nothing when it is repeated.
 
-import { claimsIn, tasksOf } from "./claims.js";
-import { answerCalled, stepKeys, taskKeys, wordsOf } from "./keys.js";
-import type { Lesson, Step } from "./model.js";
+import { savedDesigns } from "../../player/features/design/saved-designs.js";
+import { mergeGoals, reachedGoals } from "../../player/features/tasks/own-exercise.js";
+import {
+  addVersions,
+  OWN_CODE,
+  SCENARIO,
+  slotsOf,
+  STEP_CODE,
+  versionsOf,
+} from "../../shared/versions.js";
+import { claimsIn } from "./claims.js";
+import type { Lesson } from "./model.js";
+import { mergePlaces, places } from "./places.js";
 import type { ProgressFile } from "./progress-file.js";
 import { progress } from "./progress.js";
 import { VERSION } from "./proof.js";
-import { codeOfStep, setCodeOfStep } from "./saved-code.js";
-
-/** A step for which the browser and the file have different programs. The browser's is kept. */
-export interface Conflict {
-  readonly lesson: Lesson;
-  readonly step: Step;
-  readonly local: string;
-  readonly imported: string;
-}
+import { achievedIn, mergeInto } from "./record-transfer.js";
+import { mergeReviews, reviews } from "./review.js";
 
 export interface Merged {
-  /** How many tasks and programs were added. */
+  /** How many of each the browser did not have. */
   readonly tasks: number;
   readonly programs: number;
-  /** How many of the file's tasks and programs are not in this course. */
+  readonly scenarios: number;
+  readonly designs: number;
+  /** For how many texts the file has a later version than the browser had. */
+  readonly updated: number;
+  /** How many of the file's tasks are not in this course. */
   readonly unknown: number;
-  readonly conflicts: readonly Conflict[];
 }
 
-const stepsOf = (lessons: readonly Lesson[]): { lesson: Lesson; step: Step }[] =>
-  lessons.flatMap((lesson) => lesson.steps.map((step) => ({ lesson, step })));
+/** A teacher gets only the course's work, and not the learner's own designs, scenarios and programs. */
+export type Extent = "everything" | "course";
 
-export function collect(lessons: readonly Lesson[], name: string): ProgressFile {
-  const predictions = lessons.flatMap((lesson) => {
-    const predicted = progress.predicted(lesson);
-    return predicted ? [[lesson.name, wordsOf(predicted)] as const] : [];
-  });
-  const tasks = tasksOf(lessons).flatMap(({ lesson, step, task: { goal } }) => {
-    if (!progress.hasCredit(lesson, step, goal)) return [];
-    const [key] = taskKeys(lesson, step, goal);
-    return [[key, progress.proofOf(lesson, step, goal) ?? null] as const];
-  });
-  const code = stepsOf(lessons).flatMap(({ lesson, step }) => {
-    const program = codeOfStep(lesson, step);
-    return program === undefined ? [] : [[stepKeys(lesson, step)[0], program] as const];
-  });
+export function collect(lessons: readonly Lesson[], name: string, extent: Extent): ProgressFile {
+  const isAll = extent === "everything";
+  const slots = isAll ? slotsOf(STEP_CODE, OWN_CODE, SCENARIO) : slotsOf(STEP_CODE);
   return {
     version: VERSION,
     name,
     exported: new Date().toISOString(),
-    predictions: new Map(predictions),
-    tasks: new Map(tasks),
-    code: new Map(code),
+    ...achievedIn(progress, lessons),
+    reviews: reviews(),
+    places: places(),
+    versions: new Map(slots.map((slot) => [slot, versionsOf(slot)])),
+    designs: new Map(isAll ? savedDesigns.exported() : []),
+    goals: new Map(isAll ? reachedGoals() : []),
   };
 }
 
-/** Adds what the browser lacks. Nothing that it has is replaced, except by a better proof. */
-export function merge(file: ProgressFile, lessons: readonly Lesson[]): Merged {
-  for (const lesson of lessons) {
-    const predicted = answerCalled(lesson, file.predictions.get(lesson.name));
-    if (predicted && !progress.predicted(lesson)) progress.answer(lesson, wordsOf(predicted));
-  }
-  const { claims, unknown } = claimsIn(file, lessons);
-  let tasks = 0;
-  for (const { lesson, step, task, proof } of claims) {
-    if (!progress.hasCredit(lesson, step, task.goal)) tasks += 1;
-    const isSolvedHere = progress.proofOf(lesson, step, task.goal)?.usedSolution === false;
-    if (!isSolvedHere) progress.addProof(lesson, step, task.goal, proof);
-  }
-  const code = mergeCode(file, lessons);
-  return { ...code, tasks, unknown: unknown + code.unknown };
-}
+const latestOf = (slot: string): string | undefined => versionsOf(slot)[0]?.text;
 
-function mergeCode(file: ProgressFile, lessons: readonly Lesson[]): Omit<Merged, "tasks"> {
-  const unknown = new Set(file.code.keys());
-  const conflicts: Conflict[] = [];
-  let programs = 0;
-  for (const { lesson, step } of stepsOf(lessons)) {
-    const keys = stepKeys(lesson, step);
-    for (const key of keys) unknown.delete(key);
-    const imported = keys.map((key) => file.code.get(key)).find(Boolean);
-    const local = codeOfStep(lesson, step);
-    if (imported === undefined || imported === local) continue;
-    if (local === undefined) {
-      setCodeOfStep(lesson, step, imported);
-      programs += 1;
-    } else conflicts.push({ lesson, step, local, imported });
-  }
-  return { programs, conflicts, unknown: unknown.size };
+export function merge(file: ProgressFile, lessons: readonly Lesson[]): Merged {
+  const { claims, unknown } = claimsIn(file, lessons);
+  const tasks = claims.filter((it) => !progress.hasCredit(it.lesson, it.step, it.task.goal)).length;
+  const designs = [...file.designs.keys()].filter((id) => !savedDesigns.get(id)).length;
+  const slots = [...file.versions.keys()];
+  const before = new Map(slots.map((slot) => [slot, latestOf(slot)]));
+  mergeInto(progress, file, lessons);
+  mergeReviews(file.reviews);
+  mergePlaces(file.places);
+  mergeGoals(file.goals);
+  for (const [slot, versions] of file.versions) addVersions(slot, versions);
+  for (const [id, design] of file.designs) savedDesigns.merge(id, design);
+  const changed = slots.filter((slot) => latestOf(slot) !== before.get(slot));
+  const added = changed.filter((slot) => before.get(slot) === undefined);
+  const ofDesigns = new Set([...file.designs.values()].map(({ name }) => SCENARIO + name));
+  return {
+    tasks,
+    programs: added.filter((slot) => !slot.startsWith(SCENARIO)).length,
+    scenarios: added.filter((slot) => slot.startsWith(SCENARIO) && !ofDesigns.has(slot)).length,
+    designs,
+    updated: changed.length - added.length,
+    unknown,
+  };
 }

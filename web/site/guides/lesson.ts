@@ -26,12 +26,15 @@ import { adopt } from "../../shared/sheets.js";
 import type { Visit } from "../common/visit.js";
 import { stepName } from "../answers/origin.js";
 import { Itinerary } from "../course/itinerary.js";
+import { stepKeys } from "../course/keys.js";
 import { lessonsOf } from "../course/library.js";
 import { loadCourse } from "../course/load.js";
 import { isScored } from "../course/model.js";
 import type { Course, Lesson, LessonTask, Step } from "../course/model.js";
 import { pictureOf } from "../course/picture.js";
+import { notePlace } from "../course/places.js";
 import { progress } from "../course/progress.js";
+import { VERSION } from "../course/proof.js";
 import { dueAmong, missedAmong } from "../course/review.js";
 import { withCode } from "../course/code-keeper.js";
 import { codeSlotOf } from "../course/saved-code.js";
@@ -120,6 +123,8 @@ class LessonGuide implements Guide {
   readonly #isSelfContained: boolean;
   /** The step's picture has not fitted above the card, which from then on takes only the room it needs. */
   #isTight = false;
+  /** Whether the reader was at the takeaway when their place was last noted. */
+  #wasAtEnd: boolean | undefined;
 
   constructor(
     lab: HappensBefore,
@@ -170,6 +175,10 @@ class LessonGuide implements Guide {
         ),
       holdsBack: (goal) => this.#view.tasks.holdsBack(goal),
       usedSolution: (goal) => progress.usedSolution(lesson, step, goal),
+      solvedWith: (goal) => {
+        const proof = progress.proofOf(lesson, step, goal);
+        return proof?.version === VERSION ? proof.program : undefined;
+      },
       markDone: (goal, how) => progress.addTask(lesson, step, goal, how),
     };
   }
@@ -255,12 +264,23 @@ class LessonGuide implements Guide {
   /** Call this after each update of the player. */
   follow(): void {
     this.#view.follow();
+    this.#notePlace();
     const { root, stage, view, scenario } = this.#lab;
     // A step that has only a figure is written for the room that it has.
     const isAbridged = !this.isFigureOnly && stage?.picture?.diagram?.is_abridged;
     const lacksRoom = isAbridged || root.querySelector(".picture.scrolls");
     if (this.#isTight || !lacksRoom || view?.text !== scenario) return;
     this.#isTight = true;
+    this.#lab.requestUpdate();
+  }
+
+  #notePlace(): void {
+    const [lesson, step, { stops, place }] = [this.#lesson, this.#step, this.#view.reading];
+    const isAtEnd = stops.slice(0, place + 1).some(({ kind }) => kind === "ending");
+    if (isAtEnd === this.#wasAtEnd) return;
+    this.#wasAtEnd = isAtEnd;
+    notePlace(this.#itinerary.name, stepKeys(lesson, step)[0], isAtEnd);
+    if (isAtEnd || step.tasks.length === 0) progress.reach(lesson, step);
     this.#lab.requestUpdate();
   }
 
@@ -365,7 +385,7 @@ class LessonGuide implements Guide {
 
   #toolsTemplate(goals: GoalTemplates): TemplateResult | typeof nothing {
     const { codeKeeper } = this.#lab;
-    const canRestore = codeKeeper?.otherVersion === "stored";
+    const canRestore = codeKeeper?.hasOtherCode;
     // An objection and a miss have that button themselves.
     const isObjected = goals.states.some((it) => it.objection && !this.exercise.isDone(it.goal));
     const canStartOver = goals.isEdited && !isObjected && !this.#view.tasks.diagnosis;

@@ -10,6 +10,7 @@ import { durationUs, findLine } from "../../shared/scenario-line.js";
 import * as texts from "../../texts/site.js";
 import { siteLinks } from "../common/footer.js";
 import type { Visit } from "../common/visit.js";
+import { hasBegunCourse } from "../course/places.js";
 import HOME from "./home.hb?raw";
 
 /** How long the cluster has a leader before the next action, in virtual µs. At the usual pace, that is
@@ -46,6 +47,7 @@ class Welcome implements Guide {
   readonly under = texts.whyTheBankHasStopped;
 
   readonly #lab: HappensBefore;
+  readonly #hasBegun = hasBegunCourse();
   /** The scenario as the demonstration has left it. */
   #shown = HOME;
   #dueUs = OPENING_US + REST_US;
@@ -101,7 +103,9 @@ class Welcome implements Guide {
     return html`<div class="banner">
       <p><strong>${texts.shortTagline}</strong> <span>${texts.whatThisIs}</span></p>
       <nav aria-label=${texts.waysOn}>
-        <a href="#start" class=${this.#outage ? "urged" : ""}>${texts.startLearning}</a>
+        <a href="#start" class=${this.#outage ? "urged" : ""}
+          >${this.#hasBegun ? texts.continueLearning : texts.startLearning}</a
+        >
         <a href="#design">${texts.designYourOwnSystem}</a>
         <a href="#test-your-code">${texts.testYourOwnCode}</a>
       </nav>

@@ -7,15 +7,18 @@ import * as siteTexts from "../../texts/site.js";
 import { Itinerary } from "../course/itinerary.js";
 import { loadCourse, loadLibrary } from "../course/load.js";
 import type { Chapter, Course } from "../course/model.js";
+import { forgetPlaces } from "../course/places.js";
 import { progress } from "../course/progress.js";
+import { latestItinerary } from "../course/resume.js";
 import { forgetReview } from "../course/review.js";
 import { listedTitle } from "../course/title.js";
 import type { Page, PageHost } from "./page.js";
-import { EXPORT, lessonAddress, pageAddress } from "../common/routes.js";
+import { isExport, lessonAddress, pageAddress } from "../common/routes.js";
 import { pageTemplate, searchField } from "./layout.js";
 import {
   cardTemplate,
   continueTemplate,
+  latestTemplate,
   leadTemplate,
   lessonMark,
   reviewTemplate,
@@ -49,7 +52,7 @@ class CoursePage implements Page {
     this.#course = course;
     this.#whole = new Itinerary(course);
     this.#transfer = new Transfer(host, this.#whole.lessons);
-    this.target = host.detail === EXPORT ? ".transfer input" : undefined;
+    this.target = isExport(host.detail) ? ".transfer input" : undefined;
   }
 
   /** The search and the catalogue are fetched for the first query. */
@@ -90,7 +93,9 @@ class CoursePage implements Page {
     const toggle = ({ target }: Event): void => {
       left.areChaptersOpen = target instanceof HTMLDetailsElement && target.open;
     };
-    return html`${lead ? leadTemplate(lead, reviewTemplate(lessons)) : reviewTemplate(lessons)}
+    const latest = latestItinerary(this.#course);
+    return html`${latest.route === lead?.route ? nothing : latestTemplate(latest)}
+      ${lead ? leadTemplate(lead, reviewTemplate(lessons)) : reviewTemplate(lessons)}
       <ul class="route-cards">
         ${others.map(cardTemplate)}
       </ul>
@@ -127,6 +132,7 @@ class CoursePage implements Page {
     const reset = (): void => {
       progress.reset();
       forgetReview();
+      forgetPlaces();
       confirm(false);
     };
     return this.#isConfirming

@@ -14,11 +14,15 @@ import { jumpTo, lessonLink, linkRow, pageTemplate, searchField } from "./layout
 
 const initialOf = ({ title }: Term): string => title.charAt(0).toUpperCase();
 
+/** It outlives the page, so that the way back from a lesson finds it again. */
+let query = "";
+
 export async function createPage(host: PageHost): Promise<Page> {
   const library = await loadLibrary();
   const all = library.course.terms;
   const wanted = all.find(({ name }) => name === host.detail);
-  let query = "";
+  // Only the browser's Back returns to a search.
+  if (window.history.state === null || host.detail !== "") query = "";
   const setQuery = (typed: string): void => {
     query = typed;
     host.update();

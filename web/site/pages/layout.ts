@@ -3,6 +3,7 @@
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Link } from "../../player/session/guide.js";
+import { chooseFiles } from "../../shared/choose-files.js";
 import type { Lesson, Term } from "../course/model.js";
 import { siteLinks } from "../common/footer.js";
 import { lessonAddress, pageAddress } from "../common/routes.js";
@@ -62,10 +63,7 @@ export function fileButton(
   multiple: boolean,
   chosen: (files: readonly File[]) => void,
 ): TemplateResult {
-  const choose = (): void => {
-    const input = Object.assign(document.createElement("input"), { type: "file", multiple });
-    input.addEventListener("change", () => chosen([...(input.files ?? [])]));
-    input.click();
-  };
-  return html`<button class=${kind} @click=${choose}>${label}</button>`;
+  return html`<button class=${kind} @click=${() => chooseFiles({ multiple }, chosen)}>
+    ${label}
+  </button>`;
 }

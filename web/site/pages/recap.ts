@@ -8,7 +8,7 @@ import { loadCourse } from "../course/load.js";
 import { plainText } from "../course/model.js";
 import { progress } from "../course/progress.js";
 import type { Page, PageHost } from "./page.js";
-import { EXPORT, pageAddress } from "../common/routes.js";
+import { HAND_IN, pageAddress } from "../common/routes.js";
 import { pageTemplate } from "./layout.js";
 import { cardTemplate, continueTemplate, reviewTemplate } from "./route-card.js";
 import { createPage as createRoutePage } from "./route.js";
@@ -37,7 +37,7 @@ function recapTemplate(itinerary: Itinerary, others: readonly Itinerary[]): Temp
     <div class="course-state">
       <span class="dim">${texts.lessonsDone(done, lessons.length)}</span>
       ${done < lessons.length ? continueTemplate(itinerary) : nothing}
-      ${isAssignment ? html`<a class="button" href=${pageAddress("course", EXPORT)}>${texts.handIn}</a>` : nothing}
+      ${isAssignment ? html`<a class="button" href=${pageAddress("course", HAND_IN)}>${texts.handIn}</a>` : nothing}
     </div>
     ${reviewTemplate(lessons)}
     <ol class="recap">

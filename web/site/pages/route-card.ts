@@ -7,24 +7,42 @@ import * as texts from "../../texts/pages.js";
 import type { Itinerary } from "../course/itinerary.js";
 import type { Lesson } from "../course/model.js";
 import { progress } from "../course/progress.js";
-import { isBegun, nextOf, resumeAddress } from "../course/resume.js";
+import { hasBegun, resumptionIn } from "../course/resume.js";
 import { dueAmong, missedAmong } from "../course/review.js";
 import { pageAddress } from "../common/routes.js";
 import "./routes.css";
 
-/** The button to the next lesson, which opens at its first unfinished step. */
+/** The button to where the reader was, or to the next lesson. */
 export function continueTemplate(itinerary: Itinerary): TemplateResult {
   const { lessons } = itinerary;
-  const lesson = nextOf(itinerary);
-  if (lesson === undefined) {
+  const next = resumptionIn(itinerary);
+  if (next === undefined || progress.lessonsDoneIn(itinerary) === lessons.length) {
     const isMissed = missedAmong(lessons).length > 0;
     return html`<strong>${isMissed ? texts.allTasksDone : texts.allComplete}</strong>
       ${itinerary.route ? html`<a class="button" href=${pageAddress("recap", itinerary.route.name)}>${texts.recap}</a>` : nothing}`;
   }
-  const label = lessons.some(isBegun) ? texts.continueWith : texts.startWith;
-  return html`<a class="button filled" href=${resumeAddress(itinerary, lesson)}
-    >${label(lesson.title)}${icons.right}</a
+  const label = hasBegun(itinerary) ? texts.continueWith : texts.startWith;
+  return html`<a class="button filled" href=${next.href}
+    >${label(next.lesson.title)}${icons.right}</a
   >`;
+}
+
+/** The same for the itinerary that the reader was last on, with its name. */
+export function latestTemplate(itinerary: Itinerary): TemplateResult | typeof nothing {
+  const { lessons, title, href, route } = itinerary;
+  const done = progress.lessonsDoneIn(itinerary);
+  if (!hasBegun(itinerary) || (!route && done === lessons.length)) return nothing;
+  return html`<p class="latest-place">
+    ${continueTemplate(itinerary)}
+    ${
+      route
+        ? html`<span class="dim"
+            ><a href=${href}><bdi>${title}</bdi></a> ·
+            ${texts.lessonsDone(done, lessons.length)}</span
+          >`
+        : nothing
+    }
+  </p>`;
 }
 
 /** Leads to the missed predictions, or says that they will come back. */
@@ -44,7 +62,7 @@ export function lessonMark(isDone: boolean, pending: unknown = nothing): Templat
 /** The first route, with all its lessons on a line. */
 export function leadTemplate(itinerary: Itinerary, review: unknown): TemplateResult {
   const { lessons, title, href, minutes, route } = itinerary;
-  const next = nextOf(itinerary);
+  const next = resumptionIn(itinerary)?.lesson;
   return html`<section class="lead-route">
     <div>
       <h2><a href=${href}>${title}</a></h2>

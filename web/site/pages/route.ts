@@ -7,7 +7,7 @@ import { Itinerary } from "../course/itinerary.js";
 import { loadCourse } from "../course/load.js";
 import { progress } from "../course/progress.js";
 import type { Page, PageHost } from "./page.js";
-import { EXPORT, pageAddress } from "../common/routes.js";
+import { HAND_IN, pageAddress } from "../common/routes.js";
 import { pageTemplate } from "./layout.js";
 import { lessonListTemplate } from "./lesson-list.js";
 import { continueTemplate, reviewTemplate } from "./route-card.js";
@@ -39,7 +39,7 @@ function routeTemplate(itinerary: Itinerary): TemplateResult {
       ${continueTemplate(itinerary)}
       <progress aria-label=${texts.routeProgress} max=${lessons.length} value=${done}></progress>
       <span class="dim">${texts.lessonsDone(done, lessons.length)}</span>
-      ${isAssignment ? html`<a class="button" href=${pageAddress("course", EXPORT)}>${texts.handIn}</a>` : nothing}
+      ${isAssignment ? html`<a class="button" href=${pageAddress("course", HAND_IN)}>${texts.handIn}</a>` : nothing}
     </div>
     ${reviewTemplate(lessons)} ${lessonListTemplate(itinerary)}`;
 }

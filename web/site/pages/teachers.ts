@@ -17,7 +17,7 @@ import { holdsWork } from "../offline/unsaved-work.js";
 import type { Page, PageHost } from "./page.js";
 import { pageAddress } from "../common/routes.js";
 import { Assignments, weeksOf } from "../teachers/assignments.js";
-import { lessonsCsv, narrowed, predictionsCsv, tasksCsv } from "../teachers/csv.js";
+import { lessonsCsv, predictionsCsv, tasksCsv } from "../teachers/csv.js";
 import { detailsTemplate } from "../teachers/details.js";
 import { Gradebook } from "../teachers/gradebook.js";
 import { predictionsTemplate } from "../teachers/predictions.js";
@@ -48,29 +48,31 @@ interface Scope {
   readonly assignment?: Itinerary;
 }
 
+/** A first column for all of these lessons, and one for each. */
+const columnsOf = (total: string, itinerary: Itinerary, lessons = itinerary.lessons): Column[] => [
+  { title: total, itinerary, lessons },
+  ...lessons.map((lesson) => ({ title: lesson.title, itinerary, lessons: [lesson] })),
+];
+
 const scopeOf = (assignment: Itinerary): Scope => ({
   title: assignment.title,
   assignment,
-  columns: [
-    { title: texts.wholeAssignment, lessons: assignment.lessons },
-    ...assignment.lessons.map((lesson) => ({ title: lesson.title, lessons: [lesson] })),
-  ],
+  columns: columnsOf(texts.wholeAssignment, assignment),
 });
 
 function scopesOf(course: Course): Scope[] {
+  const itinerary = new Itinerary(course);
   const chapters = course.chapters.map(({ number, title, lessons }) => ({
     title: `${number}\u00A0${title}`,
+    itinerary,
     lessons,
   }));
-  const total = { title: texts.wholeCourse, lessons: lessonsOf(course) };
+  const total = { title: texts.wholeCourse, itinerary, lessons: itinerary.lessons };
   return [
     { title: texts.allChapters, columns: [total, ...chapters] },
     ...chapters.map(({ title, lessons }) => ({
       title,
-      columns: [
-        { title: texts.wholeChapter, lessons },
-        ...lessons.map((lesson) => ({ title: lesson.title, lessons: [lesson] })),
-      ],
+      columns: columnsOf(texts.wholeChapter, itinerary, lessons),
     })),
     ...course.routes.map((route) => scopeOf(new Itinerary(course, route))),
     ...weeksOf(course).map(scopeOf),
@@ -217,9 +219,7 @@ class Teachers implements Page {
     };
     const csvButton = (label: string, csvOf: typeof tasksCsv, name: string): TemplateResult => {
       const save = (): void => {
-        const { chapters } = this.#course;
-        const lessons = this.#scopes[this.#scope]?.assignment?.lessons;
-        const scored = lessons ? narrowed(chapters, lessons) : chapters;
+        const scored = this.#scopes[this.#scope]?.assignment ?? new Itinerary(this.#course);
         const csv = csvOf(this.#gradebook.learners, scored);
         download(new Blob([csv], { type: "text/csv" }), name);
       };

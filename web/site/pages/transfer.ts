@@ -1,4 +1,4 @@
-// The part of the course's page that exports the learner's progress and imports it again.
+// The part of the course's page that exports the user's work and imports it again.
 
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
@@ -7,12 +7,11 @@ import { recall, remember } from "../../shared/theme-choice.js";
 import * as texts from "../../texts/pages.js";
 import type { Lesson } from "../course/model.js";
 import { BadFile, LONGEST_NAME, progressText, readProgressFile } from "../course/progress-file.js";
-import { codeOfStep, setCodeOfStep } from "../course/saved-code.js";
 import { collect, merge } from "../course/transfer.js";
-import type { Conflict, Merged } from "../course/transfer.js";
+import type { Extent, Merged } from "../course/transfer.js";
 import { offline } from "../offline/offline.js";
 import type { PageHost } from "./page.js";
-import { EXPORT } from "../common/routes.js";
+import { HAND_IN, isExport } from "../common/routes.js";
 import { fileButton } from "./layout.js";
 
 const NAME_KEY = "learner";
@@ -31,7 +30,7 @@ export class Transfer {
   constructor(host: PageHost, lessons: readonly Lesson[]) {
     this.#host = host;
     this.#lessons = lessons;
-    this.#state = { kind: host.detail === EXPORT ? "exporting" : "closed" };
+    this.#state = { kind: isExport(host.detail) ? "exporting" : "closed" };
   }
 
   buttons(): TemplateResult {
@@ -66,7 +65,8 @@ export class Transfer {
     const submit = (event: Event): void => {
       event.preventDefault();
       const field = this.#host.element.querySelector<HTMLInputElement>(".transfer input");
-      this.#export(field?.value.trim() ?? "");
+      const hasAll = this.#host.element.querySelector(".transfer :checked") !== null;
+      this.#export(field?.value.trim() ?? "", hasAll ? "everything" : "course");
     };
     return html`<form class="transfer" @submit=${submit}>
       <p>${texts.exportExplained}</p>
@@ -79,6 +79,10 @@ export class Transfer {
           maxlength=${LONGEST_NAME}
           .value=${recall(NAME_KEY) ?? ""}
       /></label>
+      <label class="choice"
+        ><input type="checkbox" ?checked=${this.#host.detail !== HAND_IN} />
+        ${texts.exportOwnWork}</label
+      >
       <div class="button-row">
         <button class="button filled">${texts.saveTheFile}</button>
         <button class="button" type="button" @click=${() => this.#show({ kind: "closed" })}>
@@ -88,11 +92,11 @@ export class Transfer {
     </form>`;
   }
 
-  #export(name: string): void {
+  #export(name: string, extent: Extent): void {
     remember(NAME_KEY, name);
     const words = name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
     const fileName = `${["happens-before", ...words].join("-")}.json`;
-    const text = progressText(collect(this.#lessons, name));
+    const text = progressText(collect(this.#lessons, name, extent));
     download(new Blob([text], { type: "application/json" }), fileName);
     this.#show({ kind: "exported", fileName });
   }
@@ -110,44 +114,11 @@ export class Transfer {
   }
 
   #mergedTemplate(fileName: string, merged: Merged): TemplateResult {
-    const { tasks, programs, unknown, conflicts } = merged;
-    return html`<div class="transfer" tabindex="-1">
-      <p role="status">
-        ${texts.progressImported(fileName, tasks, programs)}
-        ${unknown > 0 ? texts.entriesSkipped(unknown) : nothing}
-        ${conflicts.length > 0 ? texts.codeDiffers(conflicts.length) : nothing}
-      </p>
-      ${
-        conflicts.length > 0
-          ? html`<ul>
-              ${conflicts.map((conflict) => this.#conflictTemplate(conflict))}
-            </ul>`
-          : nothing
-      }
-    </div>`;
-  }
-
-  #conflictTemplate({ lesson, step, local, imported }: Conflict): TemplateResult {
-    const isLocal = codeOfStep(lesson, step) === local;
-    const swap = (): void => {
-      setCodeOfStep(lesson, step, isLocal ? imported : local);
-      this.#host.update();
-    };
-    return html`<li>
-      <strong>${lesson.title} · ${step.title}</strong>
-      <details>
-        <summary>${texts.localCode} ${isLocal ? texts.codeInUse : nothing}</summary>
-        <pre tabindex="0">${local}</pre>
-      </details>
-      <details>
-        <summary>${texts.importedCode} ${isLocal ? nothing : texts.codeInUse}</summary>
-        <pre tabindex="0">${imported}</pre>
-      </details>
-      <div class="button-row">
-        <button class="button" @click=${swap}>
-          ${isLocal ? texts.useImportedCode : texts.useLocalCode}
-        </button>
-      </div>
-    </li>`;
+    const { unknown, updated } = merged;
+    return html`<p class="transfer" role="status" tabindex="-1">
+      ${texts.progressImported(fileName, merged)}
+      ${updated > 0 ? texts.laterVersionsImported(updated) : nothing}
+      ${unknown > 0 ? texts.tasksSkipped(unknown) : nothing}
+    </p>`;
   }
 }

@@ -1,8 +1,6 @@
 // The playlist that the user is putting together. It stays in this browser.
 
-import { recall, remember } from "../../shared/theme-choice.js";
-import * as texts from "../../texts/site.js";
-import { holdsWork } from "../offline/unsaved-work.js";
+import { read, write } from "../../shared/store.js";
 import { MOST_ITEMS, parsePlaylist } from "./playlist.js";
 import type { Item, Playlist } from "./playlist.js";
 
@@ -10,19 +8,10 @@ export { MOST_ITEMS };
 
 const STORAGE_KEY = "playlist";
 
-/** Holds the draft if the browser has refused to store it. */
-let unsaved: Playlist | undefined;
+export const readDraft = (): Playlist =>
+  parsePlaylist(read(STORAGE_KEY) ?? "") ?? { title: "", items: [] };
 
-export function readDraft(): Playlist {
-  return unsaved ?? parsePlaylist(recall(STORAGE_KEY) ?? "") ?? { title: "", items: [] };
-}
-
-export function saveDraft(playlist: Playlist): void {
-  const json = JSON.stringify(playlist);
-  remember(STORAGE_KEY, json);
-  unsaved = recall(STORAGE_KEY) === json ? undefined : playlist;
-  holdsWork(texts.unstoredPlaylist, () => unsaved !== undefined);
-}
+export const saveDraft = (playlist: Playlist): void => write(STORAGE_KEY, JSON.stringify(playlist));
 
 /** Returns the new number of items, or nothing if the playlist is full. */
 export function addToDraft(item: Item): number | undefined {

@@ -3,10 +3,13 @@
 import { stringify } from "csv-stringify/browser/esm/sync";
 import * as texts from "../../texts/pages.js";
 import type { Replayed } from "../answers/replay.js";
+import type { Itinerary } from "../course/itinerary.js";
 import { plainText } from "../course/model.js";
-import type { Chapter, Lesson } from "../course/model.js";
+import type { Lesson } from "../course/model.js";
 import { caveatsOf, gradedTasks, tallyOf } from "./gradebook.js";
 import type { Learner } from "./gradebook.js";
+
+const FIRST_COUNTS = ["verified", "solution", "failed", "unproven"] as const;
 
 type Row = (string | number)[];
 
@@ -21,12 +24,13 @@ const csvOf = (rows: Row[]): string =>
 
 function rowsOf(
   learners: readonly Learner[],
-  chapters: readonly Chapter[],
+  itinerary: Itinerary,
   endings: (learner: Learner, lesson: Lesson) => Row[],
 ): Row[] {
   return learners.flatMap((learner) =>
-    chapters.flatMap(({ number, lessons }) =>
+    itinerary.course.chapters.flatMap(({ number, lessons }) =>
       lessons.flatMap((lesson) => {
+        if (!itinerary.lessons.includes(lesson)) return [];
         const start = [learner.name, learner.fileName.trim(), number, lesson.title];
         return endings(learner, lesson).map((ending) => start.concat(ending));
       }),
@@ -34,20 +38,42 @@ function rowsOf(
   );
 }
 
-export function lessonsCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {
-  const rows = rowsOf(learners, chapters, (learner, lesson) => {
-    const { all, verified, solution, failed, unproven, earlier } = tallyOf(learner, [lesson]);
-    const caveats = caveatsOf(learner, [lesson]).join(" ");
-    return [[all, verified, solution, failed, unproven, caveats, earlier, learner.version]];
+export function lessonsCsv(learners: readonly Learner[], itinerary: Itinerary): string {
+  const rows = rowsOf(learners, itinerary, (learner, lesson) => {
+    const assigned = { itinerary, lessons: [lesson] };
+    const tally = tallyOf(learner, assigned);
+    const isDone = learner.record.isDoneIn(itinerary, lesson);
+    return [
+      [
+        tally.all,
+        ...FIRST_COUNTS.map((status) => tally[status]),
+        caveatsOf(learner, assigned).join(" "),
+        tally.earlier,
+        learner.version,
+        tally.wrong,
+        tally.unanswered,
+        isDone ? texts.csvYes : texts.csvNo,
+      ],
+    ];
   });
-  const { verified, solution, failed, unproven, earlier } = texts.statusNames;
-  const results = [verified, solution, failed, unproven, texts.csvCaveats, earlier];
-  return csvOf([[...texts.csvColumns, texts.csvTasks, ...results, texts.csvFileVersion], ...rows]);
+  const { statusNames: names } = texts;
+  const head = [
+    ...texts.csvColumns,
+    texts.csvTasks,
+    ...FIRST_COUNTS.map((status) => names[status]),
+    texts.csvCaveats,
+    names.earlier,
+    texts.csvFileVersion,
+    names.wrong,
+    names.unanswered,
+    texts.csvLessonDone,
+  ];
+  return csvOf([head, ...rows]);
 }
 
-export function tasksCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {
-  const rows = rowsOf(learners, chapters, (learner, lesson) =>
-    gradedTasks(learner, [lesson]).map(({ step, task }) => {
+export function tasksCsv(learners: readonly Learner[], itinerary: Itinerary): string {
+  const rows = rowsOf(learners, itinerary, (learner, lesson) =>
+    gradedTasks(learner, { itinerary, lessons: [lesson] }).map(({ step, task }) => {
       const grade = learner.entries.get(task)?.grade;
       const { status, reason = [], caveats = [], changes = [] } = grade ?? {};
       const result = status ? texts.statusNames[status] : texts.notDone;
@@ -59,9 +85,9 @@ export function tasksCsv(learners: readonly Learner[], chapters: readonly Chapte
   return csvOf([[...texts.csvColumns, ...texts.csvTaskColumns, texts.csvFileVersion], ...rows]);
 }
 
-export function predictionsCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {
-  const rows = rowsOf(learners, chapters, ({ predictions }, lesson) => {
-    const { prediction = lesson.prediction, chosen } = predictions.get(lesson) ?? {};
+export function predictionsCsv(learners: readonly Learner[], itinerary: Itinerary): string {
+  const rows = rowsOf(learners, itinerary, ({ record }, lesson) => {
+    const { prediction = lesson.prediction, chosen } = record.predicted(lesson) ?? {};
     if (prediction === undefined) return [];
     const { question, options, answer } = prediction;
     const verdict = chosen === answer ? texts.csvRight : texts.csvWrong;
@@ -70,13 +96,6 @@ export function predictionsCsv(learners: readonly Learner[], chapters: readonly 
   });
   return csvOf([[...texts.csvColumns, ...texts.csvPredictionColumns], ...rows]);
 }
-
-/** The chapters with only these lessons, such as those of an assignment. */
-export const narrowed = (chapters: readonly Chapter[], kept: readonly Lesson[]): Chapter[] =>
-  chapters.map((chapter) => ({
-    ...chapter,
-    lessons: chapter.lessons.filter((lesson) => kept.includes(lesson)),
-  }));
 
 function changeText({ before, after }: Replayed["changes"][number]): string {
   if (before === "") return after;

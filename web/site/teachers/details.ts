@@ -9,7 +9,7 @@ import { asGivenSolution } from "../../player/scenario/tasks.js";
 import * as texts from "../../texts/pages.js";
 import { changesTemplate } from "../answers/changes.js";
 import { stepName } from "../answers/origin.js";
-import { tasksOf } from "../course/claims.js";
+import type { Itinerary } from "../course/itinerary.js";
 import type { Lesson } from "../course/model.js";
 import { scenarioOf } from "../course/proof.js";
 import { gradedTasks } from "./gradebook.js";
@@ -22,9 +22,11 @@ export function detailsTemplate(
   remove: () => void,
 ): TemplateResult {
   const { name, fileName, exported, unknown, entries } = learner;
+  const { itinerary, lessons } = column;
   const isBegun = (lesson: Lesson): boolean =>
-    tasksOf([lesson]).some(({ task }) => entries.has(task));
-  const begun = column.lessons.filter(isBegun);
+    gradedTasks(learner, { itinerary, lessons: [lesson] }).some(({ task }) => entries.has(task));
+  const begun = lessons.filter(isBegun);
+  const done = learner.record.lessonsDoneIn(itinerary, lessons);
   const others = column.lessons.length - begun.length;
   return html`<section class="learner" aria-labelledby="learner-heading">
     <h2 id="learner-heading" tabindex="-1"><bdi>${name || fileName}</bdi> · ${column.title}</h2>
@@ -33,16 +35,17 @@ export function detailsTemplate(
       ${exported === "" ? nothing : texts.exportedAt(new Date(exported).toLocaleString())}
       <button class="text-button" @click=${remove}>${texts.removeLearner}</button>
     </p>
+    <p>${texts.learnersLessonsDone(done, lessons.length)}</p>
     ${unknown > 0 ? html`<p>${texts.unknownTasks(unknown)}</p>` : nothing}
-    ${begun.map((lesson) => lessonTemplate(learner, lesson))}
+    ${begun.map((lesson) => lessonTemplate(learner, itinerary, lesson))}
     ${others > 0 ? html`<p class="dim">${texts.lessonsNotBegun(others)}</p>` : nothing}
   </section>`;
 }
 
-function lessonTemplate(learner: Learner, lesson: Lesson): TemplateResult {
+function lessonTemplate(learner: Learner, itinerary: Itinerary, lesson: Lesson): TemplateResult {
   return html`<h3>${lesson.title}</h3>
     <ul class="results">
-      ${gradedTasks(learner, [lesson]).map(({ task }) => {
+      ${gradedTasks(learner, { itinerary, lessons: [lesson] }).map(({ task }) => {
         const entry = learner.entries.get(task);
         const status = entry?.grade.status;
         return html`<li>
@@ -66,7 +69,7 @@ function evidenceTemplate({ claim, grade }: Entry): TemplateResult | typeof noth
     digest: "",
     origin: { step: stepName(lesson, step) },
   }).then((fragment) => html`<a href="#${fragment}" target="_blank">${texts.openTheRun}</a>`);
-  return html`${grade.reason ? html`<p class=${grade.status === "failed" ? "problem" : "dim"}>${grade.reason}</p>` : nothing}
+  return html`${grade.reason ? html`<p class=${grade.status === "earlier" || grade.status === "solution" ? "dim" : "problem"}>${grade.reason}</p>` : nothing}
     ${grade.caveats?.map((caveat) => html`<p>${caveat}</p>`)}
     ${grade.changes ? changesTemplate(grade.changes) : nothing}
     ${

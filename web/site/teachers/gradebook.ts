@@ -7,18 +7,22 @@ import type { Answer, Replayed } from "../answers/replay.js";
 import type { Outcome } from "../answers/replayer.js";
 import { claimsIn, formerTaskOf, tasksOf } from "../course/claims.js";
 import type { Claim, CourseTask } from "../course/claims.js";
-import { answerCalled } from "../course/keys.js";
+import type { Itinerary } from "../course/itinerary.js";
 import { isScored } from "../course/model.js";
-import type { Lesson, LessonTask, Predicted } from "../course/model.js";
+import type { Lesson, LessonTask } from "../course/model.js";
 import type { ProgressFile } from "../course/progress-file.js";
 import { scenarioOf, VERSION } from "../course/proof.js";
 import type { Proof } from "../course/proof.js";
+import { LearnerRecord } from "../course/record.js";
+import { mergeInto } from "../course/record-transfer.js";
 
 export const STATUSES = [
   "verified",
   "earlier",
   "solution",
   "failed",
+  "wrong",
+  "unanswered",
   "unproven",
   "waiting",
 ] as const;
@@ -47,8 +51,8 @@ export interface Learner {
   /** The version of the file. Each of its proofs has its own. */
   readonly version: number;
   readonly entries: ReadonlyMap<Task, Entry>;
-  /** Their first answer, for each lesson whose prediction they answered. */
-  readonly predictions: ReadonlyMap<Lesson, Predicted>;
+  /** Their progress, as their own page shows it. */
+  readonly record: LearnerRecord;
   /** How many of the file's tasks are not in this course. */
   readonly unknown: number;
 }
@@ -81,18 +85,14 @@ export class Gradebook {
           { claim, grade: { status: claim.proof ? "waiting" : "unproven" } },
         ]),
     );
-    const predictions = new Map(
-      this.#lessons.flatMap((lesson) => {
-        const predicted = answerCalled(lesson, file.predictions.get(lesson.name));
-        return predicted ? [[lesson, predicted] as const] : [];
-      }),
-    );
+    const record = new LearnerRecord();
+    mergeInto(record, file, this.#lessons);
     const others = this.learners.filter(
       (it) => it.name !== name || it.exported !== exported || it.fileName !== fileName,
     );
     this.learners = [
       ...others,
-      { name, fileName, exported, version, entries, predictions, unknown },
+      { name, fileName, exported, version, entries, record, unknown },
     ].toSorted(
       // The order is the same in every browser and in the command.
       (a, b) => a.name.localeCompare(b.name, "en") || a.fileName.localeCompare(b.fileName, "en"),
@@ -171,39 +171,51 @@ function withQuestion(grade: Grade, { question }: LessonTask, { version, answer 
   if (grade.status === "failed" || right === undefined || answer === right) return grade;
   if (version === 1 && answer === undefined)
     return byEarlierRules(grade, texts.questionWasNotGraded);
-  return { ...grade, status: "failed", reason: texts.answeredWrongly(answer ?? "", right) };
+  const status = answer ? "wrong" : "unanswered";
+  return { ...grade, status, reason: texts.answeredWrongly(answer ?? "", right) };
 }
 
 /** Marks a pass that today's rules would not give, so that it never reads "Verified". */
 function byEarlierRules(grade: Grade, reason: string): Grade {
-  if (grade.status === "failed") return grade;
+  if (["failed", "wrong", "unanswered"].includes(grade.status)) return grade;
   return { ...grade, status: grade.status === "solution" ? "solution" : "earlier", reason };
 }
 
 /** Only version 1 gave credit for watching. */
 const isGraded = ({ task, proof }: Claim): boolean => isScored(task) || (proof?.version ?? 1) === 1;
 
-/** The scored tasks, and those for watching that a learner has credit for from an earlier release. */
-export const gradedTasks = ({ entries }: Learner, lessons: readonly Lesson[]): CourseTask[] =>
-  tasksOf(lessons).filter(({ task }) => isScored(task) || entries.has(task));
-
-/** The caveats of a learner's passes in these lessons, each once. */
-export function caveatsOf({ entries }: Learner, lessons: readonly Lesson[]): string[] {
-  const all = tasksOf(lessons).flatMap(({ task }) => entries.get(task)?.grade.caveats ?? []);
-  return [...new Set(all)];
+/** Some lessons, with the steps that they have in an itinerary. */
+export interface Assigned {
+  readonly itinerary: Itinerary;
+  readonly lessons: readonly Lesson[];
 }
 
-export function tallyOf(learner: Learner, lessons: readonly Lesson[]): Tally {
+/** The scored tasks, and those for watching that a learner has credit for from an earlier release. */
+export const gradedTasks = ({ entries }: Learner, { itinerary, lessons }: Assigned): CourseTask[] =>
+  tasksOf(lessons).filter(
+    ({ lesson, step, task }) =>
+      itinerary.stepsOf(lesson).includes(step) && (isScored(task) || entries.has(task)),
+  );
+
+/** The caveats of a learner's passes, each once. */
+export function caveatsOf(learner: Learner, assigned: Assigned): string[] {
+  const grades = gradedTasks(learner, assigned).map(({ task }) => learner.entries.get(task)?.grade);
+  return [...new Set(grades.flatMap((grade) => grade?.caveats ?? []))];
+}
+
+export function tallyOf(learner: Learner, assigned: Assigned): Tally {
   const tally = {
     verified: 0,
     earlier: 0,
     solution: 0,
     failed: 0,
+    wrong: 0,
+    unanswered: 0,
     unproven: 0,
     waiting: 0,
     all: 0,
   };
-  for (const { task } of gradedTasks(learner, lessons)) {
+  for (const { task } of gradedTasks(learner, assigned)) {
     const status = learner.entries.get(task)?.grade.status;
     if (status) tally[status] += 1;
     tally.all += 1;

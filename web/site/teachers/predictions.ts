@@ -14,7 +14,7 @@ export function predictionsTemplate(
   lessons: readonly Lesson[],
 ): TemplateResult | typeof nothing {
   const polls = lessons.flatMap((lesson) => {
-    const answers = learners.flatMap(({ predictions }) => predictions.get(lesson) ?? []);
+    const answers = learners.flatMap(({ record }) => record.predicted(lesson) ?? []);
     return predictionsOf(lesson).flatMap((prediction) => {
       const chosen = answers.flatMap((it) => (it.prediction === prediction ? it.chosen : []));
       const right = chosen.filter((option) => option === prediction.answer).length;

@@ -3,14 +3,12 @@
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import * as texts from "../../texts/pages.js";
-import type { Lesson } from "../course/model.js";
 import { VERSION } from "../course/proof.js";
 import { caveatsOf, STATUSES, tallyOf } from "./gradebook.js";
-import type { Learner, Status, Tally } from "./gradebook.js";
+import type { Assigned, Learner, Status, Tally } from "./gradebook.js";
 
-export interface Column {
+export interface Column extends Assigned {
   readonly title: string;
-  readonly lessons: readonly Lesson[];
 }
 
 /** A cell of the table. */
@@ -25,6 +23,8 @@ const SYMBOLS: Record<Status, string> = {
   earlier: "E",
   solution: "S",
   failed: "✕",
+  wrong: "W",
+  unanswered: "N",
   unproven: "?",
   waiting: "…",
 };
@@ -39,8 +39,8 @@ export function tableTemplate(
   select: (selection: Selection) => void,
 ): TemplateResult {
   const cell = (learner: Learner, column: Column): TemplateResult => {
-    const tally = tallyOf(learner, column.lessons);
-    const hasCaveats = caveatsOf(learner, column.lessons).length > 0;
+    const tally = tallyOf(learner, column);
+    const hasCaveats = caveatsOf(learner, column).length > 0;
     const words = [tallyText(tally), ...(hasCaveats ? [texts.hasCaveats] : [])].join(". ");
     const isSelected = selected?.learner === learner && selected.column === column;
     const others = STATUSES.filter((status) => status !== "verified" && tally[status] > 0);
@@ -86,7 +86,7 @@ export function tableTemplate(
     <p class="legend dim">
       <span>${texts.tableLegend}</span>
       <span>* ${texts.hasCaveats}</span>
-      ${(["earlier", "solution", "failed", "unproven"] as const).map((status) => statusTemplate(status, texts.statusNames[status]))}
+      ${(["earlier", "solution", "failed", "wrong", "unanswered", "unproven"] as const).map((status) => statusTemplate(status, texts.statusNames[status]))}
     </p>`;
 }
 

@@ -33,6 +33,3 @@ export const latencySpread = (median: string, p99: string, max: string) =>
   `median ${median}, p99 ${p99}, max ${max}`;
 export const storedCodeDiffers = "You have written other code for this, here or in another tab.";
 export const restoreMyCode = "Restore my code";
-export const codeWasReplaced = "This code has replaced another version of yours.";
-export const switchToOtherVersion = "Switch to that version";
-export const discardOtherVersion = "Discard it";

@@ -179,8 +179,8 @@ export const saveExplanation = {
   watched: "You are watching a run. A change to it is saved as another design.",
   unsaved: "It is saved in this browser as soon as you change it.",
 };
-export const designNotStored =
-  "The design is not saved, because this browser's storage is full or blocked. Export it to keep it.";
+export const savedWithoutDraft = (file: string) =>
+  `Saved ${file} without your last edit, which has an error. Share can save what you typed.`;
 export const savedBesideOtherTab = (name: string) =>
   `Another tab has changed this design, so your version is saved as ${name}.`;
 export const openedDesign = (name: string) => `Opened ${name}.`;
@@ -189,8 +189,7 @@ export const yourDesigns = "Your designs";
 export const showYourDesigns = "Show your designs";
 export const noSavedDesigns = "The designs that you change are listed here.";
 export const newDesign = "New design";
-const DAY_AND_TIME = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short" });
-export const designSavedAt = (timeMs: number) => DAY_AND_TIME.format(timeMs);
+export const importADesign = "Import a design…";
 export const designMenu = (name: string) => `Actions for ${name}`;
 export const renameDesign = "Rename";
 export const duplicateDesign = "Duplicate";

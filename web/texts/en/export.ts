@@ -23,6 +23,13 @@ export const linkTooLong = "This scenario is too long for a link. Save it as a f
 export const aLink = "Link";
 export const linkExplained =
   "The link opens this exact run, paused at this moment. Nothing is uploaded, because the link itself contains the scenario.";
+export const linkIsLong = (characters: number) =>
+  `It has ${characters.toLocaleString("en")} characters, which is too long for some chat tools. If it is cut off, send the file instead.`;
+export const draftIsLeftOut = "Your last edit is not included";
+export const whyDraftIsLeftOut =
+  "What you typed has an error, so everything below is made from the last version without errors.";
+export const saveDraft = "Save what I typed as a file";
+export const saveLastGoodScenario = "Save the last version without errors";
 export const linkIsAnswer =
   "Whoever opens it sees what you changed in this step, and which of its tasks that solves.";
 export const shareAsAnswer =

@@ -3,6 +3,7 @@
 export const startLabTest = "Test all seeds";
 export const stopLabTest = "Stop the test";
 export const labUntested = "This code has not been tested with all seeds.";
+export const labPassedThisCode = "This code has passed all seeds.";
 export const labTests = "Testing…";
 export const labStarts = "Starting";
 export const labProgress = (passed: number, all: number) => `${passed} of ${all} seeds pass`;

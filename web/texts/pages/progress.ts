@@ -2,30 +2,33 @@
 
 import { counted } from "../en/counts.js";
 
-export const workNotStored =
-  "This browser did not save your latest work, because its storage is full or switched off. Export your progress before you close or reload this page.";
-export const closeWarning = "Close";
-
 export const exportProgress = "Export progress";
 export const exportExplained =
-  "The file holds your completed tasks, your predictions and your code. Import it in another browser, or hand it to your teacher.";
+  "The file holds your progress in the course, with your answers and your code. Keep it as a backup, import it in another browser, or hand it to your teacher.";
+export const exportOwnWork =
+  "Include my designs, scenarios and programs from outside the course. A teacher does not need them.";
 export const yourName = "Your name";
 export const saveTheFile = "Save the file";
 export const cancelExport = "Cancel";
 export const progressExported = (file: string) => `Your progress has been saved as “${file}”.`;
 
 export const importProgress = "Import progress";
-export const progressImported = (file: string, tasks: number, programs: number) =>
-  `Added ${counted(tasks, "task", "tasks")} and ${counted(programs, "program", "programs")} from “${file}”.`;
-export const entriesSkipped = (entries: number) =>
-  `Skipped ${counted(entries, "entry", "entries")} that this course does not have.`;
-export const codeDiffers = (steps: number) =>
-  `The file has different code for ${counted(steps, "step", "steps")}. This browser's code stays unless you replace it.`;
-export const localCode = "This browser's code";
-export const importedCode = "The file's code";
-export const codeInUse = "(in use)";
-export const useImportedCode = "Replace it with the file's code";
-export const useLocalCode = "Go back to this browser's code";
+export function progressImported(
+  file: string,
+  added: Record<"tasks" | "programs" | "scenarios" | "designs", number>,
+): string {
+  const counts = [
+    counted(added.tasks, "task", "tasks"),
+    counted(added.programs, "program", "programs"),
+    ...(added.scenarios > 0 ? [counted(added.scenarios, "scenario", "scenarios")] : []),
+    ...(added.designs > 0 ? [counted(added.designs, "design", "designs")] : []),
+  ];
+  return `Merged “${file}” with this browser's work, which added ${new Intl.ListFormat("en-GB").format(counts)}.`;
+}
+export const laterVersionsImported = (texts: number) =>
+  `The file had a later version of ${counted(texts, "program or design", "programs or designs")}. This browser's code and designs are still there, under “Earlier versions”.`;
+export const tasksSkipped = (tasks: number) =>
+  `Skipped ${counted(tasks, "task", "tasks")} that this course does not have.`;
 
 export const badFile = (file: string, cause: string) => `“${file}” cannot be used. ${cause}`;
 export const fileUnreadable =

@@ -37,6 +37,8 @@ export const statusNames = {
   earlier: "Passed by earlier rules",
   solution: "Ran the solution",
   failed: "Failed on replay",
+  wrong: "Wrong answer",
+  unanswered: "Question not answered",
   unproven: "Claimed without proof",
   waiting: "Waiting for its replay",
 };
@@ -55,6 +57,8 @@ export const unknownTasks = (tasks: number) =>
   `The file also claims ${counted(tasks, "task", "tasks")} that this course does not have.`;
 export const lessonsNotBegun = (lessons: number) =>
   `No task is claimed in ${counted(lessons, "lesson", "lessons")}.`;
+export const learnersLessonsDone = (done: number, all: number) =>
+  `The learner's own page shows ${done} of ${counted(all, "lesson", "lessons")} as done.`;
 export const learnersProgram = "The learner's program";
 export const openTheRun = "Open the run";
 
@@ -64,6 +68,9 @@ export const csvColumns = ["Learner", "File", "Chapter", "Lesson"];
 export const csvTasks = "Tasks";
 export const csvCaveats = "Caveats";
 export const csvFileVersion = "File version";
+export const csvLessonDone = "Lesson done";
+export const csvYes = "Yes";
+export const csvNo = "No";
 export const hasCaveats = "Has caveats";
 export const csvTaskColumns = ["Step", "Task", "Result", "Reason", "Changes"];
 export const removedLine = (line: string) => `removed: ${line}`;

@@ -8,6 +8,7 @@ import { live } from "lit/directives/live.js";
 import { Engine, Refused } from "../../../engine/engine.js";
 import type { Session } from "../../../engine/session.js";
 import * as icons from "../../../shared/icons.js";
+import { singleClick } from "../../controls/fields.js";
 import { CodeEditor } from "./code-editor.js";
 import { CodeLayout } from "./code-layout.js";
 import { runToVerdict } from "../../session/judging.js";
@@ -66,13 +67,14 @@ export class CodePane {
         ${tester?.button("filled", () => this.#test())}
         <button
           class="button ${tester ? "" : "filled"}"
-          @click=${() => (isRunning ? deps.run.session?.stopComputing() : this.#run())}
+          @click=${singleClick(() => (isRunning ? deps.run.session?.stopComputing() : this.#run()))}
         >
           ${isRunning ? texts.stopProgram : html`${icons.play}${texts.runProgram}`}
         </button>
         ${deps.panel.guide?.exercise ? nothing : this.#workloadsTemplate()}
         <span class="program-links">
           ${this.#layout.switchTemplate()}
+          ${deps.shell.element.codeKeeper ? link(texts.earlierVersions, () => deps.dialogs.open("versions", "code")) : nothing}
           ${link(texts.findInCode, () => this.#editor?.openSearch())}
           ${link(texts.libraryReference, () => deps.dialogs.open("reference", "library"))}
         </span>
@@ -135,16 +137,9 @@ export class CodePane {
 
   #otherVersionTemplate(): TemplateResult | typeof nothing {
     const keeper = this.#deps.shell.element.codeKeeper;
-    const version = keeper?.otherVersion;
-    if (keeper === undefined || version === undefined) return nothing;
+    if (!keeper?.hasOtherCode) return nothing;
     return html`<p class="other-version">
-      ${
-        version === "stored"
-          ? html`${texts.storedCodeDiffers} ${link(texts.restoreMyCode, () => keeper.restore())}`
-          : html`${texts.codeWasReplaced}
-            ${link(texts.switchToOtherVersion, () => keeper.restore())}
-            ${link(texts.discardOtherVersion, () => keeper.discard())}`
-      }
+      ${texts.storedCodeDiffers} ${link(texts.restoreMyCode, () => keeper.restore())}
     </p>`;
   }
 

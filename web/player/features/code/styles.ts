@@ -30,7 +30,8 @@ export const codeStyles = css`
   }
   .program-links {
     display: flex;
-    gap: 14px;
+    flex-wrap: wrap;
+    gap: 0 14px;
     margin-left: auto;
   }
   .code-divider {

@@ -9,7 +9,7 @@ import { protocolIn } from "../../../shared/scenario-source.js";
 import { isAnotherDesign, titleOf, withTitle } from "../../scenario/design-title.js";
 import type { DesignDeps } from "./model.js";
 import { savedDesigns } from "./saved-designs.js";
-import type { SavedDesign } from "./saved-designs.js";
+import type { DeletedDesign, SavedDesign } from "./saved-designs.js";
 import { keywordIn } from "../../../shared/scenario-line.js";
 
 export type SaveStatus = "saved" | "refused" | "watched" | "unsaved";
@@ -30,7 +30,8 @@ export class Autosave {
   #own: SavedDesign | undefined;
   /** Those that were on stage earlier in this session, and that undo can bring back. */
   #left: SavedDesign[] = [];
-  /** The scenario that was opened or watched. It is not saved until the user changes it. */
+  /** The scenario that was opened or watched. It is not saved until the user changes it, unless it
+   * is their own. */
   #given = "";
   /** The designs that opening another has replaced, the latest last. */
   #replaced: Pick<SavedDesign, "id" | "text">[] = [];
@@ -45,7 +46,7 @@ export class Autosave {
       deps.shell.requestUpdate();
     });
     window.addEventListener("beforeunload", (event) => {
-      if (savedDesigns.hasUnstored) event.preventDefault();
+      if (!savedDesigns.all.every((it) => savedDesigns.isStored(it))) event.preventDefault();
     });
   }
 
@@ -64,7 +65,7 @@ export class Autosave {
   }
 
   get status(): SaveStatus {
-    if (this.#own) return this.#own.stored === this.#own.text ? "saved" : "refused";
+    if (this.#own) return savedDesigns.isStored(this.#own) ? "saved" : "refused";
     return this.#seen?.isWatched ? "watched" : "unsaved";
   }
 
@@ -105,19 +106,17 @@ export class Autosave {
   }
 
   /** Deletes a saved design. If it is on stage it stays there, and is saved again by the next change. */
-  remove(design: SavedDesign): void {
-    savedDesigns.remove(design);
+  remove(design: SavedDesign): DeletedDesign {
+    const deleted = savedDesigns.remove(design);
     const isOther = ({ id }: { id: string }): boolean => id !== design.id;
     this.#left = this.#left.filter(isOther);
     this.#replaced = this.#replaced.filter(isOther);
     this.#offerUndo();
     if (this.#own && !isOther(this.#own)) [this.#own, this.#given] = [undefined, this.#own.text];
-    // Storage may have had room for it now.
-    const now = this.#own && savedDesigns.get(this.#own.id);
-    if (now?.text === this.#own?.text) this.#own = now;
+    return deleted;
   }
 
-  restore(design: SavedDesign): void {
+  restore(design: DeletedDesign): void {
     savedDesigns.restore(design);
     if (design.text === this.#seen?.text) this.#own ??= savedDesigns.last(design.text);
   }
@@ -137,6 +136,7 @@ export class Autosave {
     this.#given = isKept ? text : "";
     this.#own = isKept ? savedDesigns.last(text) : undefined;
     if (this.#own) savedDesigns.markLast(this.#own);
+    else if (isKept && text === this.#deps.opener.ownText) this.#save(text);
     const name = this.#own?.name ?? titleOf(text);
     if (replaces) toast.show(texts.openedDesign(name), true);
     else if (isGoingBack) toast.show(texts.backToDesign(name));
@@ -174,13 +174,12 @@ export class Autosave {
   }
 
   #save(text: string, chosenName?: string): void {
-    const [earlier, wasRefused, title] = [this.#own, this.status === "refused", titleOf(text)];
+    const [earlier, title] = [this.#own, titleOf(text)];
     const name = chosenName ?? (earlier && titleOf(earlier.text) === title ? earlier.name : title);
     const saved = savedDesigns.save(name, text, earlier);
     this.#own = saved;
     savedDesigns.markLast(saved);
-    const { toast } = this.#deps;
-    if (this.status === "refused" && !wasRefused) toast.show(texts.designNotStored);
-    else if (earlier && earlier.id !== saved.id) toast.show(texts.savedBesideOtherTab(saved.name));
+    if (earlier && earlier.id !== saved.id)
+      this.#deps.toast.show(texts.savedBesideOtherTab(saved.name));
   }
 }

@@ -63,6 +63,12 @@ export function nameField(
     input.value = name;
     if (typed !== name) rename(typed);
   });
+  const cancel = (event: KeyboardEvent): void => {
+    const { key, target } = event;
+    if (key !== "Escape" || !(target instanceof HTMLInputElement) || target.value === name) return;
+    event.stopPropagation();
+    target.value = name;
+  };
   return html`<input
     class="design-name"
     aria-label=${label}
@@ -73,6 +79,7 @@ export function nameField(
     maxlength="100"
     .value=${name}
     @change=${change}
+    @keydown=${cancel}
   />`;
 }
 

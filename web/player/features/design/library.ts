@@ -13,7 +13,7 @@ import { nameField, section } from "./fields.js";
 import type { DesignModel } from "./model.js";
 import NEW_DESIGN from "./new-design.hb?raw";
 import { savedDesigns } from "./saved-designs.js";
-import type { SavedDesign } from "./saved-designs.js";
+import type { DeletedDesign, SavedDesign } from "./saved-designs.js";
 
 const entry = (label: string, run: () => void): Entry => ({ label, note: "", ghost: "", run });
 
@@ -21,7 +21,7 @@ export class Library {
   readonly #model: DesignModel;
   readonly #autosave: Autosave;
   /** These can be brought back until the page is closed. */
-  #deleted: SavedDesign[] = [];
+  #deleted: DeletedDesign[] = [];
 
   constructor(model: DesignModel, autosave: Autosave) {
     this.#model = model;
@@ -55,6 +55,7 @@ export class Library {
 
   list(): TemplateResult {
     const { all } = savedDesigns;
+    const { opener, dialogs } = this.#model.deps;
     const rows = repeat(
       all,
       ({ id }) => id,
@@ -81,10 +82,16 @@ export class Library {
           : html`<ul>
               ${rows}${deleted}
             </ul>`,
-        html`<button class="plain" @click=${() => this.#model.deps.opener.choose(NEW_DESIGN)}>
+        html`<button class="plain" @click=${() => opener.choose(NEW_DESIGN)}>
           ${texts.newDesign}
         </button>`,
       )}
+      <p class="design-about">
+        <button class="link" @click=${() => opener.pickFile()}>${texts.importADesign}</button>
+        <button class="link" @click=${() => dialogs.open("versions")}>
+          ${texts.earlierVersions}
+        </button>
+      </p>
     </div>`;
   }
 
@@ -97,7 +104,7 @@ export class Library {
   }
 
   #row(design: SavedDesign): TemplateResult {
-    const { id, name, text, stored, savedMs, isDamaged = false } = design;
+    const { id, name, savedMs, isDamaged = false } = design;
     const isOpen = id === this.#autosave.own?.id;
     const open = (): void => (isOpen ? undefined : this.#autosave.open(design));
     const rename = (): void => {
@@ -115,7 +122,9 @@ export class Library {
       entry(texts.exportDesign, () => this.#export(design)),
       entry(texts.deleteDesign, () => this.#delete(design)),
     ];
-    const note = stored === text ? texts.designSavedAt(savedMs) : texts.saveStatus.refused;
+    const note = savedDesigns.isStored(design)
+      ? texts.dayAndTime(savedMs)
+      : texts.saveStatus.refused;
     return html`<li class="design-row">
       <button class="saved-design" aria-current=${isOpen} ?disabled=${isDamaged} @click=${open}>
         <strong>${name}</strong> <span>${isDamaged ? texts.damagedDesignHelp : note}</span>
@@ -134,25 +143,24 @@ export class Library {
   #duplicate({ name, text }: SavedDesign): void {
     const free = savedDesigns.freeName(texts.copyOfDesign(name));
     const copy = savedDesigns.save(free, withTitle(text, free));
-    this.#model.deps.toast.show(
-      copy.stored === copy.text ? texts.savedACopy(free) : texts.designNotStored,
-    );
+    if (savedDesigns.isStored(copy)) this.#model.deps.toast.show(texts.savedACopy(free));
+    this.#model.deps.shell.requestUpdate();
   }
 
-  #export({ name, text }: SavedDesign): void {
+  #export({ id, name, text }: SavedDesign): void {
+    const { toast, script } = this.#model.deps;
     const fileName = fileNameOf(name, "hb");
     download(new Blob([text], { type: "text/plain" }), fileName);
-    this.#model.deps.toast.show(texts.savedAs(fileName));
+    const isBehind = id === this.#autosave.own?.id && script.unappliedDraft !== undefined;
+    toast.show(isBehind ? texts.savedWithoutDraft(fileName) : texts.savedAs(fileName));
   }
 
   #delete(listed: SavedDesign): void {
-    const design = savedDesigns.get(listed.id) ?? listed;
-    this.#autosave.remove(design);
-    this.#deleted.push(design);
+    this.#deleted.push(this.#autosave.remove(savedDesigns.get(listed.id) ?? listed));
     this.#model.focus(".deleted:last-child button");
   }
 
-  #restore(design: SavedDesign): void {
+  #restore(design: DeletedDesign): void {
     this.#autosave.restore(design);
     this.#deleted = this.#deleted.filter((other) => other !== design);
     this.#model.focus(".design-library > *");

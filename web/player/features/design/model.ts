@@ -11,6 +11,7 @@ import type {
   SettingView,
 } from "../../../engine/design.js";
 import type { CurrentRun } from "../../session/current-run.js";
+import type { Dialogs } from "../../controls/dialogs.js";
 import type { Entry, Menus } from "../../controls/menus.js";
 import type { Toast } from "../../controls/toast.js";
 import type { Edits } from "../../controls/edits.js";
@@ -26,6 +27,7 @@ export interface DesignDeps {
   readonly toast: Toast;
   readonly panel: SidePanel;
   readonly menus: Menus;
+  readonly dialogs: Dialogs;
   readonly opener: Opener;
   readonly edits: Edits;
   readonly script: ScriptPane;
@@ -90,8 +92,11 @@ export class DesignModel {
   /** Renders, and moves the focus to an element of the pane. */
   focus(selector: string): void {
     const { shell } = this.deps;
+    shell.requestUpdate();
     shell.renderNow();
-    shell.root.querySelector<HTMLElement>(`.design ${selector}`)?.focus();
+    const element = shell.root.querySelector<HTMLElement>(`.design ${selector}`);
+    element?.focus();
+    if (element instanceof HTMLInputElement) element.select();
   }
 
   /** The same object for as long as nothing in it can have changed. */

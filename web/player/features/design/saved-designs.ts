@@ -1,64 +1,54 @@
 // The designs that are saved in this browser. Each has a storage key of its own, so neither another
-// tab nor a damaged entry can affect the others. What storage refuses is kept in memory.
+// tab nor a damaged entry can affect the others. Their earlier versions are with all other typed text.
 
 import * as texts from "#texts";
-import { recall, remember, STORAGE_PREFIX } from "../../../shared/theme-choice.js";
+import {
+  erase,
+  fieldsOf,
+  isStored,
+  keysAfter,
+  parsed,
+  read,
+  write,
+} from "../../../shared/store.js";
+import { recall, remember } from "../../../shared/theme-choice.js";
+import { addVersions, forget, keep, SCENARIO, versionsOf } from "../../../shared/versions.js";
+import type { Version } from "../../../shared/versions.js";
 
 const KEY = "design.";
 /** The key for the id of the design that was open last. */
 const LAST = "last-design";
 
-export interface SavedDesign {
-  readonly id: string;
+export interface StoredDesign extends Version {
   /** Its title, with a number if another design has the same. */
   readonly name: string;
-  /** Its scenario. For a damaged entry, this is whatever storage has. */
-  readonly text: string;
-  readonly savedMs: number;
-  /** The scenario that storage had at that time. It differs from `text` if storage refused that. */
-  readonly stored: string | undefined;
+}
+
+export interface SavedDesign extends StoredDesign {
+  readonly id: string;
+  /** Its `text` is then whatever storage has. */
   readonly isDamaged?: true;
 }
 
-function read(id: string): SavedDesign | undefined {
-  const value = recall(KEY + id);
-  if (value === undefined) return undefined;
-  try {
-    const fields: Record<string, unknown> = { ...JSON.parse(value) };
-    const { name, text, savedMs } = fields;
-    if (typeof name === "string" && typeof text === "string")
-      return { id, name, text, savedMs: new Date(Number(savedMs)).getTime() || 0, stored: text };
-  } catch {
-    // It is listed as damaged, so that the user can still export it.
-  }
-  return { id, name: texts.damagedDesign, text: value, savedMs: 0, stored: value, isDamaged: true };
+/** A design that has been deleted, with its earlier versions. */
+export interface DeletedDesign extends SavedDesign {
+  readonly versions: readonly Version[];
 }
 
-function storedIds(): string[] {
-  try {
-    const keys = Object.keys(window.localStorage);
-    const prefix = STORAGE_PREFIX + KEY;
-    return keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
-  } catch {
-    return [];
-  }
-}
-
-/** Whether another tab has changed a design since this one read or wrote it. */
-function isOutdated({ id, text, stored }: SavedDesign): boolean {
-  const now = read(id)?.text;
-  return now !== undefined && now !== text && now !== stored;
+export function readDesign(value: unknown): StoredDesign | undefined {
+  const { name, text, savedMs } = fieldsOf(value);
+  if (typeof name !== "string" || typeof text !== "string") return undefined;
+  return { name, text, savedMs: Math.max(0, new Date(Number(savedMs)).getTime() || 0) };
 }
 
 class SavedDesigns {
-  readonly #unstored = new Map<string, SavedDesign>();
   #all: readonly SavedDesign[] | undefined;
   /** Stands in for the stored value if storage refuses it. */
   #lastId: string | undefined;
 
   /** The most recently changed comes first. */
   get all(): readonly SavedDesign[] {
-    this.#all ??= [...new Set([...storedIds(), ...this.#unstored.keys()])]
+    this.#all ??= keysAfter(KEY)
       .flatMap((id) => this.get(id) ?? [])
       .toSorted((a, b) => b.savedMs - a.savedMs);
     return this.#all;
@@ -70,12 +60,16 @@ class SavedDesigns {
   }
 
   get(id: string): SavedDesign | undefined {
-    return this.#unstored.get(id) ?? read(id);
+    const text = read(KEY + id);
+    if (text === undefined) return undefined;
+    // A damaged entry is listed, so that the user can still export it.
+    const damaged = { name: texts.damagedDesign, text, savedMs: 0, isDamaged: true } as const;
+    return { id, ...(readDesign(parsed(text)) ?? damaged) };
   }
 
-  /** Whether closing the page would lose a design. */
-  get hasUnstored(): boolean {
-    return this.#unstored.size > 0;
+  /** Whether it outlasts the page. */
+  isStored({ id }: SavedDesign): boolean {
+    return isStored(KEY + id);
   }
 
   /** The design that was open last, or else the newest. With a `text`, only those that have it count. */
@@ -103,35 +97,54 @@ class SavedDesigns {
   /** Saves a design in place of its `earlier` version. If another tab has changed that, both are kept,
    * and the result has a new id. */
   save(name: string, text: string, earlier?: SavedDesign): SavedDesign {
-    if (earlier) this.#unstored.delete(earlier.id);
-    const own = earlier && !isOutdated(earlier) ? earlier : undefined;
+    const now = earlier && this.get(earlier.id);
+    const own = now === undefined || now.text === earlier?.text ? earlier : undefined;
     const id = own?.id ?? `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
-    return this.#write(id, this.freeName(name, own), text, Date.now());
+    const design = { id, name: this.freeName(name, own), text, savedMs: Date.now() };
+    this.#write(design);
+    // One that an earlier release has saved has no versions yet.
+    if (own && versionsOf(SCENARIO + design.name).length === 0)
+      addVersions(SCENARIO + design.name, [{ text: own.text, savedMs: own.savedMs }]);
+    keep(SCENARIO + design.name, text, own?.text);
+    return design;
   }
 
-  remove({ id }: SavedDesign): void {
-    this.#unstored.delete(id);
-    if (read(id)) window.localStorage.removeItem(STORAGE_PREFIX + KEY + id);
-    this.refresh();
-    // There may be room for these now.
-    for (const it of this.#unstored.values())
-      if (!isOutdated(it)) this.#write(it.id, it.name, it.text, it.savedMs);
+  /** Its earlier versions go with it, unless another design has the same name. */
+  remove(design: SavedDesign): DeletedDesign {
+    erase(KEY + design.id);
+    const isShared = this.freeName(design.name) !== design.name;
+    const versions = isShared ? [] : versionsOf(SCENARIO + design.name);
+    forget(SCENARIO + design.name, versions);
+    return { ...design, versions };
   }
 
-  /** Brings a removed design back. */
-  restore(design: SavedDesign): void {
-    if (design.isDamaged) remember(KEY + design.id, design.text);
+  restore(design: DeletedDesign): void {
+    addVersions(SCENARIO + design.name, design.versions);
+    if (design.isDamaged) write(KEY + design.id, design.text);
     else this.save(design.name, design.text, design);
     this.refresh();
   }
 
-  #write(id: string, name: string, text: string, savedMs: number): SavedDesign {
-    remember(KEY + id, JSON.stringify({ name, text, savedMs }));
-    const design = { id, name, text, savedMs, stored: read(id)?.text };
-    if (design.stored === text) this.#unstored.delete(id);
-    else this.#unstored.set(id, design);
+  /** All that are not damaged, by id. */
+  exported(): [string, StoredDesign][] {
     this.refresh();
-    return design;
+    return this.all.flatMap(({ id, isDamaged, ...design }) => (isDamaged ? [] : [[id, design]]));
+  }
+
+  /** Adds a design from another browser. If this one has it too, the older becomes an earlier version. */
+  merge(id: string, imported: StoredDesign): void {
+    const own = this.get(id);
+    const lead = imported.savedMs - (own?.savedMs ?? -1);
+    const isLater = !own || lead > 0 || (lead === 0 && imported.text > own.text);
+    const [later, older] = isLater ? [imported, own] : [own, imported];
+    if (isLater) this.#write({ ...imported, id });
+    if (older && older.text !== later.text)
+      addVersions(SCENARIO + later.name, [{ text: older.text, savedMs: older.savedMs }]);
+  }
+
+  #write({ id, name, text, savedMs }: SavedDesign): void {
+    write(KEY + id, JSON.stringify({ name, text, savedMs }));
+    this.refresh();
   }
 }
 

@@ -1,5 +1,6 @@
 // The state of the scenario editor, which loads on demand. Shortly after the last key, the draft is
-// replayed to the current instant. A draft with errors is kept until it is fixed or discarded.
+// replayed to the current instant. A draft with errors is kept until it is fixed or discarded, and the
+// playground stores every draft as it is typed.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -14,10 +15,14 @@ import {
   Refused,
 } from "../../../engine/engine.js";
 import type { Completions, Diagnostic } from "../../../engine/interface.js";
+import { keep } from "../../../shared/versions.js";
+import { isAnotherDesign } from "../../scenario/design-title.js";
+import { scenarioSlot } from "../../scenario/slot.js";
 import { playheadLine } from "../../scenario/script-lines.js";
 import { Editor } from "./editor.js";
 import type { CurrentRun } from "../../session/current-run.js";
 import type { Toast } from "../../controls/toast.js";
+import type { Opener } from "../../controls/opener.js";
 import type { Edits } from "../../controls/edits.js";
 import type { Shell } from "../../session/shell.js";
 import { protocolLineIn } from "../../../shared/scenario-source.js";
@@ -27,6 +32,7 @@ export interface DraftDeps {
   readonly run: CurrentRun;
   readonly toast: Toast;
   readonly edits: Edits;
+  readonly opener: Opener;
 }
 
 const TYPING_PAUSE_MS = 300;
@@ -35,6 +41,8 @@ export class Draft {
   readonly #deps: DraftDeps;
   #editor: Editor | undefined;
   #text: string | undefined;
+  /** Where the draft is kept. It stays the same while its title is being typed. */
+  #slot: string | undefined;
   #diagnostics: readonly Diagnostic[] = [];
   #typing: number | undefined;
   /** The line (from 0) at whose end the cursor starts. It is undefined unless the user asked for
@@ -162,6 +170,11 @@ export class Draft {
 
   #changed(text: string): void {
     this.#deps.run.clock?.pause();
+    const before = this.#text ?? "";
+    this.#slot = isAnotherDesign(before, text)
+      ? scenarioSlot(text)
+      : (this.#slot ?? scenarioSlot(before));
+    if (this.#deps.shell.lab) keep(this.#slot, text, before);
     this.#text = text;
     if (this.#typing !== undefined) window.clearTimeout(this.#typing);
     this.#typing = window.setTimeout(() => this.#apply(), TYPING_PAUSE_MS);
@@ -182,6 +195,7 @@ export class Draft {
     }
     this.#isApplying = true;
     try {
+      this.#deps.opener.ownText = this.#text;
       this.#deps.edits.replace(this.#text);
       this.#diagnostics = [];
     } catch (error: unknown) {
@@ -211,6 +225,7 @@ export class Draft {
     const editor = this.#editor;
     this.#typing = undefined;
     this.#text = undefined;
+    this.#slot = undefined;
     this.#diagnostics = [];
     this.#line = undefined;
     this.#editor = undefined;

@@ -6,6 +6,8 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Diagnostic, LineView } from "../../../engine/interface.js";
 import { isDigestLine } from "../../../shared/fingerprints.js";
+import { keep } from "../../../shared/versions.js";
+import { scenarioSlot } from "../../scenario/slot.js";
 import type { Draft } from "./draft.js";
 import type { PreviewedLine } from "../../controls/preview.js";
 import { editingHint } from "./buttons.js";
@@ -18,6 +20,7 @@ import type { CurrentRun } from "../../session/current-run.js";
 import type { Dialogs } from "../../controls/dialogs.js";
 import type { Toast } from "../../controls/toast.js";
 import type { Actions } from "../../controls/actions.js";
+import type { Opener } from "../../controls/opener.js";
 import type { Edits } from "../../controls/edits.js";
 import type { Preview } from "../../controls/preview.js";
 import type { Playback } from "../../controls/playback.js";
@@ -34,6 +37,7 @@ export interface ScriptDeps {
   readonly dialogs: Dialogs;
   readonly playback: Playback;
   readonly edits: Edits;
+  readonly opener: Opener;
   readonly fork: Fork;
   readonly actions: Actions;
 }
@@ -64,6 +68,17 @@ export class ScriptPane {
 
   get unappliedDraft(): string | undefined {
     return this.#draft?.unapplied;
+  }
+
+  /** What the editor holds, while it is open. */
+  get typed(): string | undefined {
+    return this.#draft?.text;
+  }
+
+  /** Puts an earlier version into the editor, as if it had been typed. */
+  restore(text: string): void {
+    keep(scenarioSlot(text), text);
+    this.reopen(text);
   }
 
   /** Opens the editor with a draft that was never applied. */

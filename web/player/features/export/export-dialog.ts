@@ -18,6 +18,7 @@ import { Camera, pngFile, svgFile } from "./image.js";
 import { exportStyles } from "./styles.js";
 import type { CurrentRun } from "../../session/current-run.js";
 import type { Opener } from "../../controls/opener.js";
+import type { ScriptPane } from "../editor/script.js";
 import type { Shell } from "../../session/shell.js";
 import type { Drawings } from "../../views/stage/drawings.js";
 import type { Views } from "../../controls/views.js";
@@ -28,11 +29,14 @@ export interface ExportDeps {
   readonly drawings: Drawings;
   readonly views: Views;
   readonly opener: Pick<Opener, "origin">;
+  readonly script: Pick<ScriptPane, "unappliedDraft">;
 }
 
 /** The offline page has no site around it, so it offers no link, embed code or further offline
  * page. */
 const IS_OFFLINE_PAGE = import.meta.env.MODE === "one-file";
+/** Some chat tools take no longer message. */
+const LONGEST_IN_A_CHAT = 2000;
 /** The start of the page that previews the embed code. */
 const PREVIEW =
   '<!doctype html><meta name="color-scheme" content="light dark"><body style="margin:0;padding:16px">';
@@ -61,10 +65,14 @@ export class ExportDialog {
   /** Creates the share link. */
   async start(): Promise<void> {
     if (this.#page === undefined) return;
-    const { drawings, shell, opener } = this.#deps;
+    const { drawings, shell, opener, views } = this.#deps;
     const isAnswer = this.#isAnswer;
     const origin = isAnswer ? opener.origin : undefined;
-    const link = await linkOf(this.#session, drawings.places, this.#page, origin);
+    const link = await linkOf(this.#session, this.#page, {
+      places: drawings.places,
+      origin,
+      mode: views.mode,
+    });
     if (isAnswer === this.#isAnswer) this.#link = link;
     shell.requestUpdate();
   }
@@ -76,11 +84,32 @@ export class ExportDialog {
 
   template(): TemplateResult {
     const loader = IS_OFFLINE_PAGE ? undefined : siteFile("embed.js");
-    return html`${this.#page === undefined ? this.#textTemplate() : this.#linkTemplate()}
+    return html`${this.#draftTemplate()}
+      ${this.#page === undefined ? this.#textTemplate() : this.#linkTemplate()}
       ${this.#stillTemplate()}
       ${loader ? html`${this.#oneFileTemplate()} ${this.#embedTemplate(loader)}` : nothing}
       ${this.#testTemplate()} ${this.#toolsTemplate()}
       <p class="told" role="status">${this.#status}</p>`;
+  }
+
+  /** What the user has typed, if the run is of an older text. */
+  get #draft(): string | undefined {
+    const { script, shell } = this.#deps;
+    const code = shell.element.codeKeeper?.draft;
+    return script.unappliedDraft ?? (code && Engine.with_program(this.#session.text, code));
+  }
+
+  #draftTemplate(): TemplateResult | typeof nothing {
+    const draft = this.#draft;
+    if (!draft) return nothing;
+    const save = (): void => this.#setStatus(saveRun(this.#deps.run, draft, "hb"));
+    return html`<section class="take" aria-label=${texts.draftIsLeftOut}>
+      <h3 class="left-out">${texts.draftIsLeftOut}</h3>
+      <p role="alert">${texts.whyDraftIsLeftOut}</p>
+      <div class="dialog-tools">
+        <button class="button" @click=${save}>${texts.saveDraft}</button>
+      </div>
+    </section>`;
   }
 
   #linkTemplate(): TemplateResult {
@@ -94,7 +123,10 @@ export class ExportDialog {
     const link = this.#link;
     return html`<section class="take" aria-label=${texts.linkHeading}>
       <h3>${texts.aLink}</h3>
-      <p>${texts.linkExplained}</p>
+      <p>
+        ${texts.linkExplained}
+        ${link.length > LONGEST_IN_A_CHAT ? texts.linkIsLong(link.length) : nothing}
+      </p>
       ${this.#answerTemplate()}
       <input
         class="link-field mono"
@@ -147,7 +179,7 @@ export class ExportDialog {
       this.#setStatus(saveRun(this.#deps.run, this.#session.text, "hb"));
     };
     return html`<button class="button ${filled ? "filled" : ""}" @click=${save}>
-      ${texts.saveScenario}
+      ${this.#draft ? texts.saveLastGoodScenario : texts.saveScenario}
     </button>`;
   }
 

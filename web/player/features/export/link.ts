@@ -2,12 +2,11 @@
 
 import { playgroundFor } from "../../../shared/addresses.js";
 import { Engine } from "../../../engine/engine.js";
-import type { Moved } from "../../../engine/places.js";
 import { digestsOnTheWay } from "../../../engine/replay.js";
 import type { Session } from "../../../engine/session.js";
-import type { Origin } from "../../session/guide.js";
 import type { Shell } from "../../session/shell.js";
 import { LONGEST_FRAGMENT, packFragment } from "./share.js";
+import type { Shared } from "./share.js";
 
 /** A run with more events than this is not replayed to compute its intermediate digests. */
 const LONGEST_REPLAY = 100_000;
@@ -23,9 +22,8 @@ export function linkedPage({ element, lab }: Shell): string | undefined {
 /** The link that opens the current run in `page`, or undefined if it would be too long. */
 export async function linkOf(
   session: Session,
-  places: Moved,
   page: string,
-  origin: Origin | undefined,
+  shown: Pick<Shared, "places" | "origin" | "mode">,
 ): Promise<string | undefined> {
   const fragment = await packFragment({
     text: session.text,
@@ -34,8 +32,7 @@ export async function linkOf(
     digest: session.read((engine) => engine.digest()) ?? "",
     version: Engine.version(),
     way: await wayOf(session),
-    places,
-    origin,
+    ...shown,
   });
   if (fragment.length > LONGEST_FRAGMENT) return undefined;
   return `${page}#${fragment}`;

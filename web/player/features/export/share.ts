@@ -1,9 +1,10 @@
-// Packs a run into a URL fragment and back: the compressed scenario, the instant, the speed, moved
-// nodes and the digest. A fragment is never sent to a server.
+// Packs a run into a URL fragment and back: the compressed scenario, the instant, the speed, the view,
+// moved nodes and the digest. A fragment is never sent to a server.
 
 import * as texts from "#texts";
 import { packPlaces, unpackPlaces } from "../../../engine/places.js";
 import type { Moved } from "../../../engine/places.js";
+import type { Mode } from "../../controls/views.js";
 import type { Origin } from "../../session/guide.js";
 
 /** What a link carries. */
@@ -24,6 +25,8 @@ export interface Shared {
   places: Moved;
   /** The task that the scenario answers, if it is an answer. */
   origin?: Origin | undefined;
+  /** The view that it opens in, if not the stage. */
+  mode?: Mode;
 }
 
 /** Why a fragment cannot be opened, in words for the visitor. */
@@ -46,6 +49,7 @@ export async function packFragment(shared: Carried): Promise<string> {
   if (places?.size) fields.push(`n=${packPlaces(places)}`);
   fields.push(`d=${digest}`, `v=${encodeURIComponent(version)}`);
   if (way !== "") fields.push(`w=${way}`);
+  if (shared.mode && shared.mode !== "stage") fields.push(`m=${shared.mode}`);
   if (origin && "step" in origin) fields.push(`a=${encodeURIComponent(origin.step)}`);
   if (origin && "text" in origin) fields.push(`o=${await packText(origin.text)}`);
   return `${PREFIX}${packed}&${fields.join("&")}`;
@@ -58,6 +62,7 @@ export async function unpackFragment(fragment: string): Promise<Shared> {
   }
   const [packed = "", ...rest] = fragment.slice(PREFIX.length).split("&");
   const fields = new URLSearchParams(rest.join("&"));
+  const mode = fields.get("m");
   return {
     text: await unpackText(packed),
     timeUs: wholeNumber(fields.get("t")),
@@ -66,6 +71,7 @@ export async function unpackFragment(fragment: string): Promise<Shared> {
     version: fields.get("v") ?? "",
     way: /^[0-9a-f]+$/.exec(fields.get("w") ?? "")?.[0] ?? "",
     places: unpackPlaces(fields.get("n") ?? ""),
+    ...((mode === "space-time" || mode === "sequence") && { mode }),
     ...(await originIn(fields)),
   };
 }

@@ -3,6 +3,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
+import { readLine, wordsOf } from "../../../shared/scenario-line.js";
 import { partitionAction, partitionedNodes } from "./partition.js";
 import type { CurrentRun } from "../../session/current-run.js";
 import type { Actions } from "../../controls/actions.js";
@@ -37,6 +38,11 @@ export class PartitionForm {
     const leader = actions.find(({ action }) => action.endsWith(" leader"))?.resolved ?? "";
     if (parted.length > 0) {
       this.#here = new Set(parted.filter((name) => servers.includes(name)));
+      for (const group of lastPartition(deps.run)) {
+        const server = group.find((name) => servers.includes(name));
+        const side = server !== undefined && this.#here.has(server) ? this.#here : this.#there;
+        for (const name of group) if (!servers.includes(name)) side.add(name);
+      }
       return;
     }
     const first = servers.includes(leader) ? leader : (servers[0] ?? "");
@@ -100,6 +106,20 @@ export class PartitionForm {
         <button class="button" @click=${drawInstead}>${texts.drawTheLineInstead}</button>
       </div>`;
   }
+}
+
+/** The groups of the partition that was played last. The picture does not tell a client's side. */
+function lastPartition({ view }: CurrentRun): string[][] {
+  const source = view?.text.split("\n") ?? [];
+  const played = (view?.lines ?? []).flatMap(({ state, at = 0 }, place) => {
+    const [action, ...words] = wordsOf(readLine(source[place] ?? "").action);
+    return state === "played" && action === "partition" ? { at, words } : [];
+  });
+  const words = played.toSorted((a, b) => a.at - b.at).at(-1)?.words ?? [];
+  return words
+    .join(" ")
+    .split("|")
+    .map((group) => group.split(" "));
 }
 
 /** The names of the servers, in order. */

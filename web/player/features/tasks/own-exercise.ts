@@ -2,7 +2,7 @@
 // remembers which of its goals were reached.
 
 import type { View } from "../../../engine/view.js";
-import { recall, remember } from "../../../shared/theme-choice.js";
+import { readJson, write } from "../../../shared/store.js";
 import type { Exercise } from "../../session/guide.js";
 import { tasksIn } from "../../scenario/tasks.js";
 
@@ -13,32 +13,36 @@ const GIVEN_KEY = "goals.given";
 const MOST_REMEMBERED = 500;
 
 function remembered(key: string): string[] {
-  try {
-    const list: unknown = JSON.parse(recall(key) ?? "[]");
-    return Array.isArray(list) ? list.filter((item) => typeof item === "string") : [];
-  } catch {
-    return [];
+  const list = readJson(key);
+  return Array.isArray(list) ? list.filter((item) => typeof item === "string") : [];
+}
+
+/** Each goal that has been reached, and whether that has only been done with the given solution. */
+export const reachedGoals = (): Map<string, boolean> =>
+  new Map([
+    ...remembered(GIVEN_KEY).map((goal) => [goal, true] as const),
+    ...remembered(OWN_KEY).map((goal) => [goal, false] as const),
+  ]);
+
+export function mergeGoals(added: ReadonlyMap<string, boolean>): void {
+  for (const key of [OWN_KEY, GIVEN_KEY]) {
+    const goals = [...added.keys()].filter((goal) => added.get(goal) === (key === GIVEN_KEY));
+    const all = new Set([...remembered(key), ...goals]);
+    if (goals.length > 0) write(key, JSON.stringify([...all].slice(-MOST_REMEMBERED)));
   }
 }
 
-/** What has been reached on this page, in case storage is forbidden. */
-const unstored = { own: new Set<string>(), given: new Set<string>() };
-
 export function ownExercise(original: string, view: View): Exercise {
   const keyOf = (goal: string): string => `${view.description.title}: ${goal}`;
-  const { own, given } = unstored;
-  for (const goal of remembered(OWN_KEY)) own.add(goal);
-  for (const goal of remembered(GIVEN_KEY)) given.add(goal);
+  let reached = reachedGoals();
   return {
     text: original,
     tasks: tasksIn(view.text),
-    isDone: (goal) => own.has(keyOf(goal)) || given.has(keyOf(goal)),
-    usedSolution: (goal) => !own.has(keyOf(goal)) && given.has(keyOf(goal)),
+    isDone: (goal) => reached.has(keyOf(goal)),
+    usedSolution: (goal) => reached.get(keyOf(goal)) ?? false,
     markDone(goal, { usedSolution }) {
-      const key = usedSolution ? GIVEN_KEY : OWN_KEY;
-      (usedSolution ? given : own).add(keyOf(goal));
-      const all = new Set([...remembered(key), keyOf(goal)]);
-      remember(key, JSON.stringify([...all].slice(-MOST_REMEMBERED)));
+      mergeGoals(new Map([[keyOf(goal), usedSolution]]));
+      reached = reachedGoals();
     },
   };
 }

@@ -6,9 +6,15 @@ import type { TemplateResult } from "lit";
 import type { Sweep } from "./sweep.js";
 
 /** `action` follows the result. The counts are outside the live region, which would read out each. */
-export function statusTemplate(sweep: Sweep | undefined, action: unknown): TemplateResult {
-  const outcome = sweep?.hasPassed ? "passed" : sweep?.failure?.is_violation ? "failed" : "";
-  const [heading, detail] = sweep ? wordsOf(sweep) : ["", texts.labUntested];
+export function statusTemplate(
+  sweep: Sweep | undefined,
+  hasPassedBefore: boolean,
+  action: unknown,
+): TemplateResult {
+  const hasPassed = sweep?.hasPassed ?? hasPassedBefore;
+  const outcome = hasPassed ? "passed" : sweep?.failure?.is_violation ? "failed" : "";
+  const untested = hasPassedBefore ? [texts.labPassedThisCode, ""] : ["", texts.labUntested];
+  const [heading, detail] = sweep ? wordsOf(sweep) : untested;
   return html`<div class="lab-status" data-outcome=${outcome}>
     <div role="status"><strong>${heading}</strong> ${detail} ${action}</div>
     ${sweep && !sweep.isOver ? progressTemplate(sweep) : nothing}

@@ -9,6 +9,7 @@ import { runToVerdict } from "../../../session/judging.js";
 import { codeOf } from "../../../scenario/program.js";
 import type { CurrentRun } from "../../../session/current-run.js";
 import type { Edits } from "../../../controls/edits.js";
+import { singleClick } from "../../../controls/fields.js";
 import type { Goals } from "../goals.js";
 import {
   asGivenSolution,
@@ -91,13 +92,15 @@ export class LabTester {
   /** One button starts and stops the test, so that it keeps the focus. */
   button(look: "filled" | "", start = () => this.start()): TemplateResult {
     const press = (): void => (this.isTesting ? this.#sweep?.stop() : start());
-    return html`<button class="button ${look}" @click=${press}>
+    return html`<button class="button ${look}" @click=${singleClick(press)}>
       ${this.isTesting ? texts.stopLabTest : texts.startLabTest}
     </button>`;
   }
 
   status(): TemplateResult {
-    return statusTemplate(this.#sweep, this.isTesting ? nothing : this.#wayBack());
+    const passed = this.task && this.#goals.exercise?.solvedWith?.(this.task.goal);
+    const hasPassedBefore = passed === codeOf(this.#deps.run.scenario);
+    return statusTemplate(this.#sweep, hasPassedBefore, this.isTesting ? nothing : this.#wayBack());
   }
 
   /** A link to the failure, or else out of a shrunk run, which ends too early for corrected code. */
