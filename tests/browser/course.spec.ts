@@ -81,7 +81,7 @@ test("a lesson is read, predicted and tried, and progress is kept until it is re
   await expect(lesson).toContainText("Not quite.");
   await expect(lesson).toContainText("The other two are still a majority.");
   await outline.getByRole("link", { name: "Course" }).click();
-  await expect(page.getByRole("link", { name: "Continue: Two primaries" })).toBeVisible();
+  await expect(page.getByRole("link", { name: "Continue: Elections" })).toBeVisible();
   await expect(page.getByText("1 question that you missed will come back")).toBeVisible();
   await button(page, "Reset progress").click();
   await button(page, "Yes, reset").click();

@@ -66,7 +66,7 @@ test("a seat is sold twice, and a remedy from Why repairs that", async ({ page }
 
   await button(page, "Whole design").click();
   await page.getByRole("checkbox", { name: "Nothing is sold twice" }).click();
-  await button(page, "Why?").click();
+  await button(page, "Why?").first().click();
   const dialog = answers(page);
   await expect(dialog.getByRole("status")).toContainText(
     /seats were sold, but there were only 200\. That is because/u,

@@ -56,7 +56,8 @@ test("a design is saved, renamed, duplicated, exported, deleted and brought back
   expect((await download).suggestedFilename()).toBe("shop-2-b.hb");
   expect(readFileSync(await (await download).path(), "utf8")).toBe(text);
 
-  await choose(page, name, "Delete");
+  await button(page, `Actions for ${name}`).click();
+  await page.getByRole("menuitem", { name: "Delete" }).dblclick();
   expect(await stored(page)).toHaveLength(1);
   await button(page, `Undo deleting ${name}`).click();
   await expect(names(page)).toHaveCount(2);
@@ -162,7 +163,9 @@ test("full storage is reported, and deleting a damaged entry makes room @long", 
   });
   await open(page);
   await add(page, "Database");
-  await expect(page.getByRole("alert")).toContainText("storage is full or switched off");
+  await expect(page.getByRole("complementary", { name: "Your work" })).toContainText(
+    "storage is full or switched off",
+  );
   await expect(names(page)).toHaveText(["My system", "Damaged design"]);
   await choose(page, "Damaged design", "Delete");
   await expect(button(page, "saved in this browser")).toBeAttached();

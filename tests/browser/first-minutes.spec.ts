@@ -92,7 +92,9 @@ test("on a phone, the first choice comes after one tap, and is also in the pictu
   await expect(page.locator(".ring")).toContainText("Charged $40");
   await expect(page.locator(".card-body")).toContainText("You were charged twice.");
 
-  // A returning visitor goes on with the next step.
+  // A returning visitor goes on where they were.
+  await page.locator(".card-body ~ .reading-buttons a.primary").click();
+  await expect(page.locator(".card-body")).not.toContainText("You were charged twice.");
   await page.goto("./#start");
   await expect(page).toHaveURL(/#route\/essentials\/no-reply\/2$/);
 });

@@ -70,7 +70,7 @@ test("one file moves progress, programs and designs, and a teacher's has only th
   await page.reload();
   await importWork(page, file);
   await expect(page.getByRole("status")).toContainText("31 tasks, 1 program and 1 design");
-  await expect(page.locator(".stages .done")).toHaveCount(12);
+  await expect(page.locator(".stages li.done")).toHaveCount(12);
   await openPage(page, "./#design");
   await expect(button(page, "db Database")).toBeVisible();
   await page.goto("./#own-node");
@@ -83,7 +83,9 @@ test("a browser that may delete the work is asked not to, and the user is told o
   page,
 }) => {
   const asked: string[] = [];
-  const warning = page.getByRole("alert").filter({ hasText: "may delete it" });
+  const warning = page
+    .getByRole("complementary", { name: "Your work" })
+    .filter({ hasText: "may delete it" });
   const refuse = () =>
     page.evaluate(() => {
       navigator.storage.persist = async () => Boolean(console.info("persist"));
@@ -147,6 +149,8 @@ test("a reload keeps the checker's file, and Back keeps the glossary's search", 
   await page.locator(".entry .link-row a").first().click();
   await page.locator(".page").waitFor({ state: "detached" });
   await page.goBack();
+  await expect(page.getByRole("searchbox")).toHaveValue("quorum");
+  await page.reload();
   await expect(page.getByRole("searchbox")).toHaveValue("quorum");
 });
 

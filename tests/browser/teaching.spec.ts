@@ -133,7 +133,9 @@ test("a browser that cannot save says so, and the work can still be exported @lo
   });
   await openPage(page, "./#course/networks-challenge/2");
   await answerWith(page, TUNED);
-  const warning = page.getByRole("alert").filter({ hasText: "did not save your latest work" });
+  const warning = page
+    .getByRole("complementary", { name: "Your work" })
+    .filter({ hasText: "did not save your latest work" });
   await warning.getByRole("link", { name: "Export your work" }).click();
   await page.getByRole("textbox", { name: "Your name" }).fill("Ada");
   const { buffer } = await downloaded(page, "Save the file");

@@ -51,7 +51,7 @@ class SharedContext {
     // The HTTP cache would hide a file that the service worker has failed to keep.
     if (options.serviceWorkers === "block")
       await context.addCookies([{ name: CACHE_COOKIE, value: "yes", url: SITE }]);
-    // Otherwise the warning that the browser may delete the work would cover part of the page.
+    // Otherwise the warning that the browser may delete the work would move the page under a test.
     await context.addInitScript(() => {
       if (navigator.storage) navigator.storage.persist = async () => true;
     });

@@ -347,6 +347,10 @@ test.each(realCourse.routes)(
     expect(rowsOf(lessonsCsv([learner], itinerary))).toEqual(
       itinerary.lessons.map(() => expect.stringMatching(/"Yes"$/)),
     );
+    const isShortened = route.stages.some(({ skipped = [] }) => skipped.length > 0);
+    expect(lessonsCsv([learner], new Itinerary(realCourse)).includes("On a route")).toBe(
+      isShortened,
+    );
   },
 );
 

@@ -101,7 +101,7 @@ function earned(browser: Browser): string[] {
     ...slotsOf("code.", "own-code.", "scenario.").flatMap((slot) =>
       versionsOf(slot).map(({ text }) => `${slot} ${text}`),
     ),
-    ...savedDesigns.all.flatMap(({ id, name, text }) => [id, `scenario.${name} ${text}`]),
+    ...savedDesigns.all.flatMap(({ id, text }) => [id, `scenario. ${text}`]),
     ...[...browser.places().keys()].map((name) => `a place in ${name}`),
     ...[...browser.reachedGoals()].flatMap(([goal, given]) =>
       facts(goal, { reached: 1, own: !given }),
@@ -113,9 +113,6 @@ const exported = (browser: Browser): Promise<ProgressFile> =>
   readProgressFile(
     new File([progressText({ ...browser.collect(lessons, "", "everything"), exported: "" })], "a"),
   );
-
-/** The names of two designs with one id may differ, and the later name holds both texts. */
-const withoutNames = (all: string[]) => all.map((it) => it.replace(/^scenario\.A( \d+)? /, ""));
 
 afterEach(() => {
   vi.useRealTimers();
@@ -142,8 +139,8 @@ test.each(sample(seeds, 12))("two learners' files merge without loss, seed %i", 
   ] as const) {
     const browser = await openBrowser(stored);
     for (const file of files) browser.merge(file, lessons);
-    const has = withoutNames(earned(browser));
-    expect(withoutNames([...a.earned, ...b.earned]).filter((it) => !has.includes(it))).toEqual([]);
+    const has = earned(browser);
+    expect([...a.earned, ...b.earned].filter((it) => !has.includes(it))).toEqual([]);
     const result = await exported(browser);
     for (const file of [a.file, b.file, result]) browser.merge(file, lessons);
     expect(await exported(browser)).toEqual(result);

@@ -61,11 +61,16 @@ test("both programs of an earlier release become versions", async () => {
   expect([...stored.keys()]).toEqual([`happens-before.versions.${SLOT}`]);
 });
 
-test("a deleted design takes its versions along, and brings them back", async () => {
-  const { savedDesigns, versionsOf } = await editor();
-  const design = savedDesigns.save("Shop", "part b", savedDesigns.save("Shop", MINE));
+test("a design takes its versions along when it is renamed or deleted, and brings them back", async () => {
+  const { savedDesigns, versionsOf, slotsOf, keep } = await editor();
+  const [old, renamed] = [`scenario "Old"\n${MINE}`, 'scenario "Shop"\npart b'];
+  const design = savedDesigns.save("Shop", renamed, savedDesigns.save("Old", old));
+  expect(slotsOf("scenario.")).toEqual(["scenario.Shop"]);
   const deleted = savedDesigns.remove(design);
-  expect(versionsOf("scenario.Shop")).toEqual([]);
+  expect(slotsOf("scenario.")).toEqual([]);
   savedDesigns.restore(deleted);
-  expect(versionsOf("scenario.Shop")).toMatchObject([{ text: "part b" }, { text: MINE }]);
+  expect(versionsOf("scenario.Shop")).toMatchObject([{ text: renamed }, { text: old }]);
+  expect(savedDesigns.hasLaterDraft(design)).toBe(false);
+  keep("scenario.Shop", `${renamed} servise`, renamed);
+  expect(savedDesigns.hasLaterDraft(design)).toBe(true);
 });

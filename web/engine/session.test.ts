@@ -9,7 +9,7 @@ const state = vi.hoisted(() => ({
   limit: undefined as string | undefined,
   parsed(text: string): string {
     const wrong: Diagnostic[] = [{ line: 1, column: 1, length: 3, message: "no", hint: "" }];
-    if (text.startsWith("bad")) throw wrong;
+    if (text.endsWith("bad")) throw wrong;
     return text;
   },
 }));
@@ -127,7 +127,7 @@ describe("a session", () => {
 
   test("keeps its run when an edit is invalid", () => {
     const session = new LiveSession("protocol raft\n", screen, listener);
-    expect(() => session.edit("bad")).toThrow(Refused);
+    expect(() => session.edit("protocol raft\nbad")).toThrow(Refused);
     expect(session.text).toBe("protocol raft\n");
     expect(session.canUndo).toBe(false);
   });

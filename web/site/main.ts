@@ -66,7 +66,6 @@ function start(lab: HappensBefore): void {
   document.querySelector(".site-theme")?.addEventListener("click", () => lab.cycleTheme());
   window.addEventListener("popstate", () => router.open());
 
-  watchStorage();
   router.open();
   keepForOffline(lab, router, {
     save: () => browserHistory.save(),
@@ -100,7 +99,9 @@ function keepForOffline(lab: HappensBefore, { route }: Router, host: NoticeHost)
       !lab.guide?.isDemonstrating &&
       keptHere()?.text !== lab.scenario,
   );
-  document.body.prepend(new Notice(host).element);
+  const notice = new Notice(host);
+  document.body.prepend(notice.element);
+  watchStorage((words) => notice.warn(words));
   lab.addEventListener("ready", () => offline.forgetMiss());
   offline.listen();
   if (route.kind === "page" || route.kind === "history") saveSoon();

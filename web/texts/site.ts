@@ -77,7 +77,8 @@ export const checkedHistory = "the history that you are checking";
 export const workNotStored =
   "This browser did not save your latest work, because its storage is full or switched off. Export your work before you close or reload this page.";
 export const workMayBeDeleted =
-  "Your work is saved only in this browser, which may delete it. Safari does that after a week without a visit, unless you add this site to the Home Screen or the Dock.";
+  "Your work is saved only in this browser, which may delete it. Safari does that after a week without a visit.";
+export const yourWork = "Your work";
 export const exportYourWork = "Export your work";
 export const closeWarning = "Close";
 

@@ -77,7 +77,15 @@ function choose(deps: MenuTemplateDeps, entry: Entry): void {
     return;
   }
   deps.menus.close();
+  window.addEventListener("click", dropSecondClick, { capture: true, once: true });
   entry.run();
+}
+
+/** The second click of a double click on an entry would press whatever the menu has covered. */
+function dropSecondClick(event: MouseEvent): void {
+  if (event.detail < 2) return;
+  event.preventDefault();
+  event.stopPropagation();
 }
 
 /** Positions the menu within the window, and focuses its first entry or the one that `focus`

@@ -22,7 +22,8 @@ export function workspaceOf({ panel, fork, run }: Parts): Workspace {
   const earlier = run.session?.earlier ?? [];
   let characters = 0;
   const tooOld = earlier.findLastIndex(({ length }) => (characters += length) > UNDO_CHARACTERS);
-  const tab = panel.isOpen ? panel.selectedTab : undefined;
+  // Without a run, the panel is open only to show why.
+  const tab = panel.isOpen && run.session ? panel.selectedTab : undefined;
   return { tab, other: fork.other, earlier: earlier.slice(tooOld + 1) };
 }
 

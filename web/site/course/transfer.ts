@@ -11,6 +11,7 @@ import {
   STEP_CODE,
   versionsOf,
 } from "../../shared/versions.js";
+import { scenarioSlot } from "../../player/scenario/slot.js";
 import { claimsIn } from "./claims.js";
 import type { Lesson } from "./model.js";
 import { mergePlaces, places } from "./places.js";
@@ -67,7 +68,7 @@ export function merge(file: ProgressFile, lessons: readonly Lesson[]): Merged {
   for (const [id, design] of file.designs) savedDesigns.merge(id, design);
   const changed = slots.filter((slot) => latestOf(slot) !== before.get(slot));
   const added = changed.filter((slot) => before.get(slot) === undefined);
-  const ofDesigns = new Set([...file.designs.values()].map(({ name }) => SCENARIO + name));
+  const ofDesigns = new Set([...file.designs.values()].map(({ text }) => scenarioSlot(text)));
   return {
     tasks,
     programs: added.filter((slot) => !slot.startsWith(SCENARIO)).length,

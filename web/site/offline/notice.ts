@@ -1,9 +1,10 @@
-// The strip above every page that offers an update, or says why a part of the site is missing. It
-// never reloads over work that the reload would lose.
+// The strip above every page that offers an update, says why a part of the site is missing, or warns
+// that work is not safe in this browser. It never reloads over work that the reload would lose.
 
 import { html, nothing, render } from "lit";
 import type { TemplateResult } from "lit";
 import * as texts from "../../texts/site.js";
+import { EXPORT, pageAddress } from "../common/routes.js";
 import { noticeWords } from "./notice-words.js";
 import type { Words } from "./notice-words.js";
 import { offline } from "./offline.js";
@@ -29,6 +30,7 @@ export class Notice {
   #isPutOff = false;
   /** What the reload that the reader asked for would lose. */
   #atRisk: readonly string[] = [];
+  #warning = "";
 
   constructor(host: NoticeHost) {
     this.#host = host;
@@ -40,6 +42,12 @@ export class Notice {
       if (mayRecover && unsavedWork().length === 0) window.location.reload();
       this.#render();
     });
+  }
+
+  /** Shows a warning about the user's work, with a way to export it, until they close it. */
+  warn(words: string): void {
+    this.#warning = words;
+    this.#render();
   }
 
   #reload(): void {
@@ -64,8 +72,20 @@ export class Notice {
     const isQuiet = this.#isPutOff && state.miss === undefined;
     const words = isQuiet ? undefined : noticeWords(state);
     if (words === undefined) this.#atRisk = [];
-    render(words ? this.#template(words) : nothing, this.element);
-    if (words) this.#room.observe(this.element);
+    render([words ? this.#template(words) : nothing, this.#warningTemplate()], this.element);
+    if (words || this.#warning) this.#room.observe(this.element);
+  }
+
+  #warningTemplate(): TemplateResult | typeof nothing {
+    if (this.#warning === "") return nothing;
+    const close = (): void => this.warn("");
+    return html`<aside aria-label=${texts.yourWork}>
+      <p>${this.#warning}</p>
+      <a class="filled" href=${pageAddress("course", EXPORT)} @click=${close}
+        >${texts.exportYourWork}</a
+      >
+      <button @click=${close}>${texts.closeWarning}</button>
+    </aside>`;
   }
 
   #template({ message, button }: Words): TemplateResult {

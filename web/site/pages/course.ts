@@ -6,7 +6,7 @@ import * as texts from "../../texts/pages.js";
 import * as siteTexts from "../../texts/site.js";
 import { Itinerary } from "../course/itinerary.js";
 import { loadCourse, loadLibrary } from "../course/load.js";
-import type { Chapter, Course } from "../course/model.js";
+import type { Chapter, Course, Lesson } from "../course/model.js";
 import { forgetPlaces } from "../course/places.js";
 import { progress } from "../course/progress.js";
 import { latestItinerary } from "../course/resume.js";
@@ -14,7 +14,7 @@ import { forgetReview } from "../course/review.js";
 import { listedTitle } from "../course/title.js";
 import type { Page, PageHost } from "./page.js";
 import { isExport, lessonAddress, pageAddress } from "../common/routes.js";
-import { pageTemplate, searchField } from "./layout.js";
+import { keepQuery, keptQuery, pageTemplate, searchField } from "./layout.js";
 import {
   cardTemplate,
   continueTemplate,
@@ -25,14 +25,12 @@ import {
 } from "./route-card.js";
 import { Transfer } from "./transfer.js";
 
-/** These outlive the page, so that the way back from a lesson finds them again. */
-const left = { query: "", areChaptersOpen: false };
+/** It outlives the page, so that the way back from a lesson finds them open. */
+let areChaptersOpen = false;
 
 export async function createPage(host: PageHost): Promise<Page> {
   const page = new CoursePage(host, await loadCourse());
-  // Only the browser's Back returns to a search. A link to the course leads to its routes.
-  const isReturn = window.history.state !== null && host.detail === "";
-  await page.find(isReturn ? left.query : "");
+  await page.find(keptQuery());
   return page;
 }
 
@@ -45,6 +43,7 @@ class CoursePage implements Page {
   readonly #whole: Itinerary;
   readonly #transfer: Transfer;
   #isConfirming = false;
+  #query = "";
   #results: (query: string) => unknown = () => nothing;
 
   constructor(host: PageHost, course: Course) {
@@ -57,7 +56,7 @@ class CoursePage implements Page {
 
   /** The search and the catalogue are fetched for the first query. */
   async find(query: string): Promise<void> {
-    left.query = query;
+    this.#query = query;
     if (query.trim() === "") return;
     try {
       const [library, { resultsTemplate }] = await Promise.all([
@@ -72,8 +71,11 @@ class CoursePage implements Page {
   }
 
   template(): TemplateResult {
-    const { query } = left;
-    const typed = (words: string): void => void this.find(words).then(() => this.#host.update());
+    const query = this.#query;
+    const typed = (words: string): void => {
+      keepQuery(words);
+      void this.find(words).then(() => this.#host.update());
+    };
     return pageTemplate(
       "course",
       html`<h1 tabindex="-1">${siteTexts.shortTagline}</h1>
@@ -91,7 +93,7 @@ class CoursePage implements Page {
     const [lead, ...others] = routes.map((route) => new Itinerary(this.#course, route));
     const done = progress.lessonsDoneIn(this.#whole);
     const toggle = ({ target }: Event): void => {
-      left.areChaptersOpen = target instanceof HTMLDetailsElement && target.open;
+      areChaptersOpen = target instanceof HTMLDetailsElement && target.open;
     };
     const latest = latestItinerary(this.#course);
     return html`${latest.route === lead?.route ? nothing : latestTemplate(latest)}
@@ -100,7 +102,7 @@ class CoursePage implements Page {
         ${others.map(cardTemplate)}
       </ul>
       <p class="course-links"><a href=${pageAddress("teachers")}>${texts.forTeachers}</a></p>
-      <details class="all-lessons" ?open=${left.areChaptersOpen || !lead} @toggle=${toggle}>
+      <details class="all-lessons" ?open=${areChaptersOpen || !lead} @toggle=${toggle}>
         <summary>${texts.allLessons(lessons.length)}</summary>
         <div class="course-state">
           ${continueTemplate(this.#whole)}
@@ -146,6 +148,13 @@ class CoursePage implements Page {
   }
 }
 
+function stateOf(lesson: Lesson, whole: Itinerary): string {
+  if (progress.isDone(lesson)) return texts.isDone;
+  return progress.isDoneIn(whole, lesson)
+    ? texts.isDoneOnARoute
+    : texts.minutesShort(lesson.minutes);
+}
+
 function chapterTemplate(
   { number, title, introduction, lessons }: Chapter,
   whole: Itinerary,
@@ -160,9 +169,7 @@ function chapterTemplate(
             <a href=${lessonAddress(lesson.name)}>
               ${lessonMark(progress.isDoneIn(whole, lesson))}
               <span class="lesson-title">${listedTitle(lesson)}</span>
-              <span class="dim"
-                >${progress.isDoneIn(whole, lesson) ? texts.isDone : texts.minutesShort(lesson.minutes)}</span
-              >
+              <span class="dim">${stateOf(lesson, whole)}</span>
             </a>
           </li>`,
       )}

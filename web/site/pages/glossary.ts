@@ -10,21 +10,26 @@ import type { Term } from "../course/model.js";
 import type { Page, PageHost } from "./page.js";
 import { pageAddress } from "../common/routes.js";
 import { search } from "../search/search.js";
-import { jumpTo, lessonLink, linkRow, pageTemplate, searchField } from "./layout.js";
+import {
+  jumpTo,
+  keepQuery,
+  keptQuery,
+  lessonLink,
+  linkRow,
+  pageTemplate,
+  searchField,
+} from "./layout.js";
 
 const initialOf = ({ title }: Term): string => title.charAt(0).toUpperCase();
-
-/** It outlives the page, so that the way back from a lesson finds it again. */
-let query = "";
 
 export async function createPage(host: PageHost): Promise<Page> {
   const library = await loadLibrary();
   const all = library.course.terms;
   const wanted = all.find(({ name }) => name === host.detail);
-  // Only the browser's Back returns to a search.
-  if (window.history.state === null || host.detail !== "") query = "";
+  let query = keptQuery();
   const setQuery = (typed: string): void => {
     query = typed;
+    keepQuery(typed);
     host.update();
   };
   const jump = (initial: string): void => {

@@ -4,6 +4,7 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Link } from "../../player/session/guide.js";
 import { chooseFiles } from "../../shared/choose-files.js";
+import { fieldsOf } from "../../shared/store.js";
 import type { Lesson, Term } from "../course/model.js";
 import { siteLinks } from "../common/footer.js";
 import { lessonAddress, pageAddress } from "../common/routes.js";
@@ -29,6 +30,20 @@ export function definitionTemplate({ name, title, definition }: Term): TemplateR
     <a href=${pageAddress("glossary", name)}>${title}</a>
     <div .innerHTML=${definition.join("")}></div>
   </div>`;
+}
+
+/** The search that the browser's current history entry has. Back and a reload return to it. */
+export function keptQuery(): string {
+  const { query } = fieldsOf(window.history.state);
+  return typeof query === "string" ? query : "";
+}
+
+export function keepQuery(query: string): void {
+  try {
+    window.history.replaceState({ ...fieldsOf(window.history.state), query }, "");
+  } catch {
+    // Browsers allow only a few changes to the history per second.
+  }
 }
 
 export function searchField(

@@ -3,6 +3,7 @@
 import { html, render } from "lit";
 import type { HappensBefore } from "../../player/element/player.js";
 import { PROJECTOR } from "../../player/views/stage/surface.js";
+import { fieldsOf } from "../../shared/store.js";
 import * as texts from "../../texts/site.js";
 import type { PageName } from "../common/routes.js";
 import type { Page, PageHost } from "./page.js";
@@ -101,13 +102,17 @@ export class Pages {
   /** Notes in the browser's history how far the page is scrolled, for the way back. */
   savePosition(): void {
     // The entry of an address that failed may hold the reader's edits.
-    if (this.#page && !this.hasFailed) window.history.replaceState({ scrollY: window.scrollY }, "");
+    if (this.#page && !this.hasFailed)
+      window.history.replaceState(
+        { ...fieldsOf(window.history.state), scrollY: window.scrollY },
+        "",
+      );
   }
 }
 
 function arrive(element: HTMLElement, selector: string | undefined): void {
   const target = selector ? element.querySelector<HTMLElement>(selector) : null;
-  const scrollY: unknown = Reflect.get(Object(window.history.state), "scrollY");
+  const { scrollY } = fieldsOf(window.history.state);
   (target ?? element.querySelector("h1"))?.focus({ preventScroll: true });
   if (typeof scrollY === "number") window.scrollTo(0, scrollY);
   else if (target) target.scrollIntoView({ block: target.matches("input") ? "center" : "start" });

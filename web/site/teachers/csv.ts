@@ -38,11 +38,15 @@ function rowsOf(
   );
 }
 
+function doneText({ record }: Learner, itinerary: Itinerary, lesson: Lesson): string {
+  if (!record.isDoneIn(itinerary, lesson)) return texts.csvNo;
+  return itinerary.route || record.isDone(lesson) ? texts.csvYes : texts.csvOnARoute;
+}
+
 export function lessonsCsv(learners: readonly Learner[], itinerary: Itinerary): string {
   const rows = rowsOf(learners, itinerary, (learner, lesson) => {
     const assigned = { itinerary, lessons: [lesson] };
     const tally = tallyOf(learner, assigned);
-    const isDone = learner.record.isDoneIn(itinerary, lesson);
     return [
       [
         tally.all,
@@ -52,7 +56,7 @@ export function lessonsCsv(learners: readonly Learner[], itinerary: Itinerary): 
         learner.version,
         tally.wrong,
         tally.unanswered,
-        isDone ? texts.csvYes : texts.csvNo,
+        doneText(learner, itinerary, lesson),
       ],
     ];
   });

@@ -189,6 +189,8 @@ export const yourDesigns = "Your designs";
 export const showYourDesigns = "Show your designs";
 export const noSavedDesigns = "The designs that you change are listed here.";
 export const newDesign = "New design";
+export const designHasLaterDraft =
+  "This is the last version without errors. What you typed later is under “Earlier versions”.";
 export const importADesign = "Import a design…";
 export const designMenu = (name: string) => `Actions for ${name}`;
 export const renameDesign = "Rename";

@@ -46,5 +46,6 @@ export const findTheCapacity = "Find the capacity";
 export const compareWithAnotherDesign = "Compare with another design";
 export const findAFailure = "Find a failure";
 export const earlierVersions = "Earlier versions";
+export const versionsShort = "Versions";
 export const dayAndTime = (timeMs: number) =>
   new Date(timeMs).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" });

@@ -17,6 +17,7 @@ export const confirmReset = "Yes, reset";
 export const cancelReset = "Cancel";
 export const minutesShort = (minutes: number) => `${minutes} min`;
 export const isDone = "done";
+export const isDoneOnARoute = "done on a route";
 export const optional = "optional";
 export const lessonIsOptional = "This lesson is optional. Skip it if you are short of time.";
 export const leftOut =

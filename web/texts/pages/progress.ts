@@ -7,7 +7,7 @@ export const exportExplained =
   "The file holds your progress in the course, with your answers and your code. Keep it as a backup, import it in another browser, or hand it to your teacher.";
 export const exportOwnWork =
   "Include my designs, scenarios and programs from outside the course. A teacher does not need them.";
-export const yourName = "Your name";
+export const yourName = "Your name, which goes into the file";
 export const saveTheFile = "Save the file";
 export const cancelExport = "Cancel";
 export const progressExported = (file: string) => `Your progress has been saved as “${file}”.`;
@@ -23,6 +23,8 @@ export function progressImported(
     ...(added.scenarios > 0 ? [counted(added.scenarios, "scenario", "scenarios")] : []),
     ...(added.designs > 0 ? [counted(added.designs, "design", "designs")] : []),
   ];
+  if (added.tasks + added.programs + added.scenarios + added.designs === 0)
+    return `Merged “${file}”. This browser already had all of its tasks, programs and designs.`;
   return `Merged “${file}” with this browser's work, which added ${new Intl.ListFormat("en-GB").format(counts)}.`;
 }
 export const laterVersionsImported = (texts: number) =>

@@ -70,6 +70,7 @@ export const csvCaveats = "Caveats";
 export const csvFileVersion = "File version";
 export const csvLessonDone = "Lesson done";
 export const csvYes = "Yes";
+export const csvOnARoute = "On a route";
 export const csvNo = "No";
 export const hasCaveats = "Has caveats";
 export const csvTaskColumns = ["Step", "Task", "Result", "Reason", "Changes"];

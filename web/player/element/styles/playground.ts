@@ -6,9 +6,8 @@ export const playgroundStyles = css`
   .editing-hint {
     display: flex;
     align-items: center;
-    flex-wrap: wrap;
     justify-content: space-between;
-    gap: 0 12px;
+    gap: 12px;
     padding: 0 20px;
     border-top: 1px solid var(--hb-line);
     color: var(--hb-ink-2);

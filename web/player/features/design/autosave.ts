@@ -138,7 +138,8 @@ export class Autosave {
     if (this.#own) savedDesigns.markLast(this.#own);
     else if (isKept && text === this.#deps.opener.ownText) this.#save(text);
     const name = this.#own?.name ?? titleOf(text);
-    if (replaces) toast.show(texts.openedDesign(name), true);
+    if (this.#own && savedDesigns.hasLaterDraft(this.#own)) toast.show(texts.designHasLaterDraft);
+    else if (replaces) toast.show(texts.openedDesign(name), true);
     else if (isGoingBack) toast.show(texts.backToDesign(name));
   }
 

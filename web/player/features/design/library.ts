@@ -86,7 +86,7 @@ export class Library {
           ${texts.newDesign}
         </button>`,
       )}
-      <p class="design-about">
+      <p class="design-about design-links">
         <button class="link" @click=${() => opener.pickFile()}>${texts.importADesign}</button>
         <button class="link" @click=${() => dialogs.open("versions")}>
           ${texts.earlierVersions}

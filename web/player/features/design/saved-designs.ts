@@ -12,8 +12,9 @@ import {
   write,
 } from "../../../shared/store.js";
 import { recall, remember } from "../../../shared/theme-choice.js";
-import { addVersions, forget, keep, SCENARIO, versionsOf } from "../../../shared/versions.js";
+import { addVersions, forget, keep, versionsOf } from "../../../shared/versions.js";
 import type { Version } from "../../../shared/versions.js";
+import { scenarioSlot } from "../../scenario/slot.js";
 
 const KEY = "design.";
 /** The key for the id of the design that was open last. */
@@ -102,24 +103,37 @@ class SavedDesigns {
     const id = own?.id ?? `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
     const design = { id, name: this.freeName(name, own), text, savedMs: Date.now() };
     this.#write(design);
-    // One that an earlier release has saved has no versions yet.
-    if (own && versionsOf(SCENARIO + design.name).length === 0)
-      addVersions(SCENARIO + design.name, [{ text: own.text, savedMs: own.savedMs }]);
-    keep(SCENARIO + design.name, text, own?.text);
+    // One that an earlier release has saved has no versions yet. A renamed one takes them along.
+    const slot = scenarioSlot(text);
+    if (own && slot !== scenarioSlot(own.text)) addVersions(slot, this.#takeVersions(own));
+    if (own && versionsOf(slot).length === 0)
+      addVersions(slot, [{ text: own.text, savedMs: own.savedMs }]);
+    keep(slot, text, own?.text);
     return design;
   }
 
-  /** Its earlier versions go with it, unless another design has the same name. */
+  /** Whether a later text with this design's title has been typed, but has become no design. */
+  hasLaterDraft({ text, savedMs }: SavedDesign): boolean {
+    const [latest] = versionsOf(scenarioSlot(text));
+    return latest !== undefined && latest.savedMs > savedMs && !this.last(latest.text);
+  }
+
   remove(design: SavedDesign): DeletedDesign {
     erase(KEY + design.id);
-    const isShared = this.freeName(design.name) !== design.name;
-    const versions = isShared ? [] : versionsOf(SCENARIO + design.name);
-    forget(SCENARIO + design.name, versions);
-    return { ...design, versions };
+    this.refresh();
+    return { ...design, versions: this.#takeVersions(design) };
+  }
+
+  /** Removes and returns the versions under a design's title, unless a saved design still has that. */
+  #takeVersions({ text }: SavedDesign): Version[] {
+    const slot = scenarioSlot(text);
+    const versions = this.all.some((it) => scenarioSlot(it.text) === slot) ? [] : versionsOf(slot);
+    forget(slot, versions);
+    return versions;
   }
 
   restore(design: DeletedDesign): void {
-    addVersions(SCENARIO + design.name, design.versions);
+    addVersions(scenarioSlot(design.text), design.versions);
     if (design.isDamaged) write(KEY + design.id, design.text);
     else this.save(design.name, design.text, design);
     this.refresh();
@@ -139,7 +153,7 @@ class SavedDesigns {
     const [later, older] = isLater ? [imported, own] : [own, imported];
     if (isLater) this.#write({ ...imported, id });
     if (older && older.text !== later.text)
-      addVersions(SCENARIO + later.name, [{ text: older.text, savedMs: older.savedMs }]);
+      addVersions(scenarioSlot(later.text), [{ text: older.text, savedMs: older.savedMs }]);
   }
 
   #write({ id, name, text, savedMs }: SavedDesign): void {

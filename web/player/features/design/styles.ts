@@ -135,6 +135,11 @@ export const designStyles = css`
     min-width: 0;
     overflow-wrap: anywhere;
   }
+  .design-links {
+    display: flex;
+    gap: 16px;
+    line-height: 28px;
+  }
   .design-key button {
     display: flex;
     align-items: center;

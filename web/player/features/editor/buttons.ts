@@ -1,16 +1,14 @@
-// The buttons under the scenario, which lead to the editor, its earlier versions and the language reference.
+// The buttons under the scenario, which lead to the editor and the language reference.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import * as icons from "../../../shared/icons.js";
 import type { CurrentRun } from "../../session/current-run.js";
-import type { Shell } from "../../session/shell.js";
 import type { Dialogs } from "../../controls/dialogs.js";
 import type { Actions } from "../../controls/actions.js";
 
 export interface ButtonDeps {
-  readonly shell: Shell;
   readonly run: CurrentRun;
   readonly dialogs: Dialogs;
   readonly actions: Actions;
@@ -27,7 +25,6 @@ export function editingHint(deps: ButtonDeps, isEditing: boolean): TemplateResul
             ${icons.pencil}${texts.clickToEdit}
           </button>`
     }
-    ${deps.shell.lab ? html`<button class="plain link" @click=${() => deps.dialogs.open("versions")}>${texts.earlierVersions}</button>` : nothing}
     <button class="plain link" @click=${() => deps.dialogs.open("reference")}>
       ${texts.languageReference}
     </button>

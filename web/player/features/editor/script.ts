@@ -183,6 +183,14 @@ export class ScriptPane {
           >
             ${texts.fork}
           </button>
+          <button
+            class="plain"
+            aria-label=${texts.earlierVersions}
+            ?hidden=${!this.#deps.shell.lab}
+            @click=${() => this.#deps.dialogs.open("versions")}
+          >
+            ${texts.versionsShort}
+          </button>
           <button class="plain" @click=${() => void this.#copy()}>${texts.copy}</button>
         </span>
       </div>

@@ -104,7 +104,7 @@ export class ExportDialog {
     if (!draft) return nothing;
     const save = (): void => this.#setStatus(saveRun(this.#deps.run, draft, "hb"));
     return html`<section class="take" aria-label=${texts.draftIsLeftOut}>
-      <h3 class="left-out">${texts.draftIsLeftOut}</h3>
+      <h3>${texts.draftIsLeftOut}</h3>
       <p role="alert">${texts.whyDraftIsLeftOut}</p>
       <div class="dialog-tools">
         <button class="button" @click=${save}>${texts.saveDraft}</button>

@@ -22,9 +22,6 @@ export const exportStyles = css`
     line-height: 20px;
     font-weight: 640;
   }
-  .take .left-out {
-    color: var(--hb-bad);
-  }
   .take .dim {
     font-size: 13px;
   }

@@ -81,7 +81,7 @@ export class TaskList {
       <span class="task-mark">${isDone ? icons.tick : nothing}</span>
       <p class="task-text">
         ${addition?.words ?? goal}<span class="unseen">
-          (${isDone ? texts.goalDone : texts.goalOpen})</span
+          (${isDone && !exercise?.isAsking?.(goal) ? texts.goalDone : texts.goalOpen})</span
         >
       </p>
       ${objects ? this.#objectionTemplate(objection, addition?.cause) : nothing}
