@@ -76,6 +76,17 @@ test("a design is saved, renamed, duplicated, exported, deleted and brought back
   await expect(title(page)).toHaveValue(`${name} (copy)`);
 });
 
+test("a reload keeps one design, and its Undo", async ({ page }) => {
+  await open(page);
+  await add(page, "Database");
+  await add(page, "Cache");
+  await expect(page).toHaveURL(/#1=/);
+  await page.reload();
+  await expect(names(page)).toHaveText(["My system"]);
+  await button(page, "Undo").first().click();
+  await expect.poll(() => stored(page)).toEqual([expect.not.stringContaining("part cache")]);
+});
+
 test("imported designs are kept, each once", async ({ page }) => {
   const design = readFileSync("tests/stored/design-1/basic.hb", "utf8").replace(
     /^scenario.*\n/m,

@@ -13,6 +13,8 @@ export class LiveSession extends Session {
   empty = false;
   /** Scenarios that were opened only for watching, and so do not count as the user's work. */
   readonly watched = new Set<string>();
+  /** The scenario that it was opened with. */
+  readonly openedText = this.lastText;
   #undo: string[] = [];
   #redo: string[] = [];
   readonly #written = new Set<string>();

@@ -32,7 +32,8 @@ export function restoreWorkspace(
   { tab, other, earlier }: Workspace,
 ): void {
   run.session?.restoreUndo(earlier);
-  if (tab) panel.open(tab);
+  // A focused guide hides the tabs, so there would be no way back to its own.
+  if (tab && !panel.guide?.isFocused) panel.open(tab);
   if (other) fork.beside(other);
 }
 

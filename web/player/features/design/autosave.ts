@@ -79,7 +79,7 @@ export class Autosave {
     const isWatched = session.watched.has(text);
     if (isSame && before.revision === revision && before.isWatched === isWatched) return;
     const isKept = this.isActive && protocolIn(text) === "system";
-    if (!isSame) this.#opened(session.earlier[0] ?? text, isKept);
+    if (!isSame) this.#opened(session.openedText, isKept);
     this.#seen = { session, revision, text, isWatched };
     if (isKept) this.#changed(text, session.earlier.at(-1), isWatched);
   }
