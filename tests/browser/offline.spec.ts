@@ -106,7 +106,7 @@ test("a lab's stage that has been opened works offline, and so does every other 
   await openPage(page, `${host.site}#course/raft-lab-store/2`);
   await page.getByRole("tab", { name: "Code" }).click();
   await button(page, "Library").click();
-  await expect(page.getByRole("dialog")).toContainText("node.rpc");
+  await expect(page.getByRole("dialog")).toContainText("retryRPC");
   await page.keyboard.press("Escape");
   await button(page, "Test all seeds").click();
   await expect(page.getByRole("region", { name: "Verdict" })).toContainText("Seed 1", SAVING);

@@ -1,6 +1,7 @@
 // A learner follows the routes by their controls, with a wrong answer first.
 import type { Page } from "@playwright/test";
 import { compileCourse } from "../../scripts/build/course/compile.js";
+import type { HappensBefore } from "../../web/player/element/player.js";
 import { labStageOf, WATCH, withSolution } from "../../web/player/scenario/tasks.js";
 import { Itinerary } from "../../web/site/course/itinerary.js";
 import type { Lesson, LessonTask, Step } from "../../web/site/course/model.js";
@@ -89,6 +90,12 @@ for (const [size, viewport] of [
         await openPage(page, `./${itinerary.addressOf(lesson)}`);
         const steps = itinerary.stepsOf(lesson);
         for (const step of steps) {
+          // A step without tasks has no goal to wait for.
+          await expect
+            .poll(() =>
+              page.locator("happens-before").evaluate((it: HappensBefore) => it.guide?.summary),
+            )
+            .toBe(step.title);
           await expect
             .poll(() => page.locator("happens-before").evaluate((it: Player) => it.scenario))
             .toContain(step.tasks[0]?.goal.split('"')[0] ?? "");

@@ -157,10 +157,9 @@ export class BrowserHistory {
   #follow(): void {
     const { session, scenario, unappliedDraft } = this.#player;
     const { tab, other } = this.#player.workspace;
-    const [seen, work] = [
-      this.#seen,
-      [scenario, unappliedDraft, this.#code.showsLatest, tab, other],
-    ];
+    const { showsLatest, draft } = this.#code;
+    const seen = this.#seen;
+    const work = [scenario, unappliedDraft, showsLatest, draft === undefined, tab, other];
     this.#seen = { session, work };
     const isEdit =
       seen !== undefined && seen.session === session && seen.work.some((it, k) => it !== work[k]);

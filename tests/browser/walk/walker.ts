@@ -171,7 +171,11 @@ export class Walker {
       const [toast = ""] = await this.#visible(".toast").allInnerTexts();
       // A run that plays may take an action away just before it is pressed.
       const isOffered = (await under.allInnerTexts()).includes(label);
-      if (isOffered && (await this.#scenario()) === before && toast !== "")
+      // So may a line that is due in the next microsecond, because the action is written after it.
+      const isPreceded = await this.#player.evaluate(({ view, time }: HappensBefore) =>
+        view?.lines.some(({ at }) => at === time + 1),
+      );
+      if (isOffered && !isPreceded && (await this.#scenario()) === before && toast !== "")
         this.report({ kind: "a button does nothing", detail: `${label}: ${toast}` });
     }
   }
