@@ -172,8 +172,8 @@ export class Walker {
       // A run that plays may take an action away just before it is pressed.
       const isOffered = (await under.allInnerTexts()).includes(label);
       // So may a line that is due in the next microsecond, because the action is written after it.
-      const isPreceded = await this.#player.evaluate(({ view, time }: HappensBefore) =>
-        view?.lines.some(({ at }) => at === time + 1),
+      const isPreceded = await this.#player.evaluate((lab: HappensBefore) =>
+        lab.view?.lines.some(({ at }) => at === lab.time + 1),
       );
       if (isOffered && !isPreceded && (await this.#scenario()) === before && toast !== "")
         this.report({ kind: "a button does nothing", detail: `${label}: ${toast}` });
