@@ -34,7 +34,7 @@ export function erase(key: string): void {
   unstored.delete(key);
   if (recall(key) === undefined) return;
   window.localStorage.removeItem(STORAGE_PREFIX + key);
-  // There may be room for these now.
+  // Storage may have space for these now.
   for (const [other, value] of unstored) tryToStore(other, value);
 }
 

@@ -4,9 +4,9 @@ import { counted } from "../en/counts.js";
 
 export const exportProgress = "Export progress";
 export const exportExplained =
-  "The file holds your progress in the course, with your answers and your code. Keep it as a backup, import it in another browser, or hand it to your teacher.";
+  "The file holds your progress in the course, with your answers and your code. Keep it as a backup, or import it in another browser.";
 export const exportOwnWork =
-  "Include my designs, scenarios and programs from outside the course. A teacher does not need them.";
+  "Include my designs, scenarios and programs from outside the course. Leave this unticked if the file is for your teacher.";
 export const yourName = "Your name, which goes into the file";
 export const saveTheFile = "Save the file";
 export const cancelExport = "Cancel";

@@ -8,7 +8,7 @@ export const teachersOverview =
   "Hand out a week of the semester plan or any lessons of your choice as a link, and check the results here. Nobody needs an account.";
 export const resultsOf = (assignment: string) => `Results of “${assignment}”`;
 export const teachersIntroduction =
-  "Ask your learners to choose “Export progress” on the course page, and add their files here. This page replays every task that a file claims, and judges it by the course's own rules. The files never leave your browser.";
+  "Ask your learners to choose “Export progress to hand in” on their assignment's page, and add their files here. This page replays every task that a file claims, and judges it by the course's own rules. The files never leave your browser.";
 export const whatAReplayProves =
   "A replay proves that an answer solves its task. It cannot prove who found the answer: a file can be copied or edited, and a solution that was typed in counts as verified. The table is gone once you reload this page, so save it as CSV.";
 export const chooseFiles = "Choose files";
