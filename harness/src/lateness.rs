@@ -9,7 +9,6 @@ use crate::properties::{Property, Watch, When, stable_us};
 use crate::shrink::Failing;
 use happens_before::diagram::duration_text;
 use happens_before::language::parse;
-use happens_before::process::NodeId;
 use happens_before::run::{Run, seconds};
 use happens_before::world::Protocol;
 use std::ops::Range;
@@ -24,8 +23,6 @@ struct Sequel {
     met_us: Option<u64>,
     /// Whether it has been true at any moment.
     was_met: bool,
-    /// Whether a server's state changed in the last quarter before the deadline.
-    was_changing: bool,
     /// When the last work came, if that was after the faults and has ended.
     load_ended_us: Option<u64>,
     end_us: u64,
@@ -50,6 +47,7 @@ impl<P: Protocol> Harness<P> {
         let mut run = Run::among(&longer, Self::KNOWN).ok()?;
         run.keep_no_checkpoints();
         let sequel = self.play_sequel(&mut run, property, since_us..found.time_us, within_us);
+        let last_quarter = found.time_us.saturating_sub(stable_us(within_us))..found.time_us;
         let after = |time_us: u64| duration_text((time_us - since_us).next_multiple_of(1_000));
         Some(match sequel {
             Sequel { met_us: Some(met_us), load_ended_us: Some(work_us), .. } => format!(
@@ -57,7 +55,7 @@ impl<P: Protocol> Harness<P> {
                 seconds(met_us),
                 seconds(work_us)
             ),
-            Sequel { met_us: Some(met_us), was_changing: true, .. } => format!(
+            Sequel { met_us: Some(met_us), .. } if run.has_changed_state(last_quarter) => format!(
                 "The nodes are slow, not stuck: they were still making changes at the deadline, and \
                  needed {} in all.",
                 after(met_us)
@@ -82,7 +80,7 @@ impl<P: Protocol> Harness<P> {
     ) -> Sequel {
         let Range { start: since_us, end: deadline_us } = period;
         let mut watch = Watch::new(std::slice::from_ref(property), self.liveness, run.world());
-        let (mut sequel, mut seen, mut earlier_state) = (Sequel::default(), 0, None);
+        let (mut sequel, mut seen) = (Sequel::default(), 0);
         let (stable_us, end_us) = (stable_us(within_us), run.length_us());
         loop {
             for event in (seen..run.event_count()).filter_map(|id| run.event(id)) {
@@ -91,13 +89,6 @@ impl<P: Protocol> Harness<P> {
             seen = run.event_count();
             let (now_us, next_us) = (run.time_us(), run.next_time().filter(|us| *us <= end_us));
             let until_us = next_us.unwrap_or(end_us);
-            if now_us <= deadline_us
-                && until_us > deadline_us.saturating_sub(stable_us)
-                && !sequel.was_changing
-            {
-                let state = state_of(run);
-                sequel.was_changing |= *earlier_state.get_or_insert_with(|| state.clone()) != state;
-            }
             let is_met = watch.is_first_property_true(run.world(), until_us > deadline_us);
             sequel.met_us =
                 (is_met && now_us >= deadline_us).then(|| sequel.met_us.unwrap_or(now_us));
@@ -122,11 +113,4 @@ impl<P: Protocol> Harness<P> {
             run.step_until(until_us);
         }
     }
-}
-
-/// The fields of all servers.
-fn state_of(run: &Run) -> Vec<Option<Vec<(String, String)>>> {
-    let world = run.world();
-    let servers = (0..world.kernel.servers).map(NodeId);
-    servers.map(|node| Some(world.members.inspect(node)?.fields)).collect()
 }

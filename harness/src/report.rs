@@ -18,8 +18,9 @@ use happens_before::world::{Processes, Protocol};
 use std::path::{Path, PathBuf};
 
 impl<P: Protocol> Harness<P> {
-    /// Like [`KNOWN`](Self::KNOWN), but it keeps the content of every message, which is slower.
-    pub(crate) const DESCRIBED: &'static [Registered] = &[Registered::with_members::<P>(|setup| {
+    /// Like `KNOWN`, but it keeps the content of every message, which is slower.
+    #[doc(hidden)]
+    pub const DESCRIBED: &'static [Registered] = &[Registered::with_members::<P>(|setup| {
         let processes = Processes::<P>::guarded(setup, guard::guard);
         Box::new(processes.describing_messages(|message| decoded(format!("{message:?}"))))
     })];

@@ -214,9 +214,8 @@ impl Invariants {
             }
         }
         if kernel.now_us > config.time_limit_us && !self.is_disturbed {
-            let mut nodes = kernel.nodes.iter().take(config.nodes.into());
-            self.is_disturbed =
-                kernel.links.has_cuts() || nodes.any(|node| node.effective_status() != Status::Up);
+            let mut faults = kernel.open_faults();
+            self.is_disturbed = faults.any(|it| it.node().is_none_or(|id| id.0 < config.nodes));
         }
     }
 

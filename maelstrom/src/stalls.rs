@@ -3,7 +3,7 @@
 
 use crate::client::Entry;
 use crate::declare::{Config, Workload};
-use crate::outages::{ELECTION_US, is_stopped};
+use crate::outages::{ELECTION_US, has_open_fault, is_stopped};
 use happens_before::process::NodeId;
 use happens_before::run::seconds;
 use happens_before::world::Kernel;
@@ -33,15 +33,9 @@ pub struct Stalls {
 impl Stalls {
     /// Looks for faults. Call it after each handler.
     pub fn watch(&mut self, config: &Config, kernel: &Kernel) {
-        let nodes = || (0..config.nodes).map(NodeId);
-        let is_faulty = |id: NodeId| {
-            let node = kernel.node(id);
-            is_stopped(id, kernel) || node.slow.0 > 0 || !node.disk.faults.is_empty()
-        };
-        let starts = nodes().map(|id| kernel.node(id).incarnation).sum();
+        let starts = (0..config.nodes).map(|id| kernel.node(NodeId(id)).incarnation).sum();
         let has_started = std::mem::replace(&mut self.starts, starts) != starts;
-        let links = &kernel.links;
-        if has_started || links.has_cuts() || !links.clogs.is_empty() || nodes().any(is_faulty) {
+        if has_started || has_open_fault(config, kernel) {
             self.fault_us = Some(kernel.now_us);
         }
     }

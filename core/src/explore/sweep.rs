@@ -16,7 +16,7 @@ use crate::run::{
     Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Judge, LineEffects, Played, read, world_of,
 };
 use crate::view::Status;
-use crate::world::{LineClass, TraceEvent, TraceEventKind, World};
+use crate::world::{Halt, LineClass, TraceEvent, TraceEventKind, World};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -169,38 +169,33 @@ fn play(
     };
     let mut effects = LineEffects::default();
     let mut disagreements = Vec::new();
-    let mut events: Vec<TraceEvent> = Vec::new();
     let end_us = scenario.length_us();
-    let (mut broken, mut has_ended) = (false, false);
-    let hit_limit = loop {
-        events.clear();
-        core::mem::swap(&mut events, &mut world.kernel.out);
+    let (mut broken, mut hit_limit) = (false, false);
+    let halt = world.play_until(end_us, |world| {
+        let events = &world.kernel.out;
         events.iter().for_each(|event| counter.take(event));
         if is_written {
             let ids = world.kernel.events - events.len() as u32..;
-            ids.zip(&events).for_each(|(id, event)| effects.observe(id, event));
+            ids.zip(events).for_each(|(id, event)| effects.observe(id, event));
         }
         if !judge.is_empty() {
-            judge.after(&events, &world);
+            judge.after(events, world);
             // Only lines count here: a violated check that is not promised does not end the run.
-            broken = judge.has_failed_line(&world);
+            broken = judge.has_failed_line(world);
         }
         if let Some(reference) = &mut reference {
-            disagreements.extend(compare_checkers(reference, &world, &events));
+            disagreements.extend(compare_checkers(reference, world, events));
         }
-        let hit_limit = world.kernel.steps >= STEPS_MAX || world.is_overloaded();
-        let violated = world.violations().iter().any(|it| fails(it, &judge, &world));
-        if hit_limit || broken || violated || !disagreements.is_empty() {
-            break hit_limit;
+        hit_limit = world.kernel.steps >= STEPS_MAX || world.is_overloaded();
+        let violated = world.violations().iter().any(|it| fails(it, &judge, world));
+        let is_done = hit_limit || broken || violated || !disagreements.is_empty();
+        if !is_done && !judge.is_empty() {
+            let next_us = world.next_time().filter(|&next_us| next_us <= end_us);
+            judge.before(next_us.unwrap_or(end_us + 1), world);
         }
-        let next_us = world.next_time().filter(|&next_us| next_us <= end_us);
-        judge.before(next_us.unwrap_or(end_us + 1), &world);
-        has_ended = next_us.is_none();
-        if has_ended {
-            break false;
-        }
-        world.step();
-    };
+        is_done
+    });
+    let has_ended = halt == Halt::Reached;
     if cross_checks.search && promises_linearizability && world.violations().is_empty() {
         // The protocol's own order or an online search has explained every answer, so a search of
         // the whole history must succeed too.

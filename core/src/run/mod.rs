@@ -70,11 +70,15 @@
 //! answered within it. [`Run::event`] finds any event by its ID.
 
 mod act;
+mod build;
 mod draw;
+mod expect;
 mod explain;
 mod judge;
 pub(crate) mod measure;
 mod narration;
+mod notes;
+mod observe;
 mod play;
 mod tasks;
 #[cfg(test)]
@@ -94,10 +98,17 @@ pub use act::changes::Edit;
 #[doc(hidden)]
 pub use act::menus::Choice;
 #[doc(hidden)]
+pub use build::world_among;
+#[doc(hidden)]
 pub use draw::highlights::CaptionPoint;
 pub(crate) use draw::outlook::CAPTIONS_SAMPLED_MAX;
 #[doc(hidden)]
 pub use draw::presentation::Presentation;
+#[doc(hidden)]
+pub use expect::GoalView;
+#[doc(hidden)]
+pub use expect::unjudged::why_switched_off;
+pub use expect::verdict::{Verdict, VerdictStatus};
 #[doc(hidden)]
 pub use explain::account::{Account, Before, Fired, Handled};
 #[doc(hidden)]
@@ -105,9 +116,6 @@ pub use explain::active_faults::FaultNote;
 #[doc(hidden)]
 pub use explain::chronicle::{Chronicle, Link, Order};
 pub use explain::cuts::Cut;
-#[doc(hidden)]
-pub use explain::describe::{seconds, words, words_of};
-pub(crate) use explain::describe::{sentence, with_text};
 #[doc(hidden)]
 pub use explain::divergence::{Divergence, compare};
 #[doc(hidden)]
@@ -118,27 +126,31 @@ pub use explain::state_change::{FieldChange, StateChange};
 pub use judge::claims::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion};
 pub(crate) use judge::effects::Played;
 #[doc(hidden)]
-pub use judge::unjudged::why_switched_off;
-pub use judge::verdict::{Verdict, VerdictStatus};
+pub use judge::lines::{Departure, LineState, LineView};
 #[doc(hidden)]
-pub use judge::{GoalView, Shortfall};
+pub use judge::shortfalls::Shortfall;
 #[doc(hidden)]
-pub use measure::counts::{Counts, KindCount, Path};
+pub use measure::counts::{Counts, KindCount};
 #[doc(hidden)]
 pub use measure::measurements::Measurements;
 pub use measure::partition_report::{PartitionReport, Side};
 #[doc(hidden)]
-pub use narration::captions::Beat;
-#[doc(hidden)]
 pub use narration::cite::cite;
 #[doc(hidden)]
-pub use play::build::world_among;
+pub use observe::captions::Beat;
+#[doc(hidden)]
+pub use observe::critical_path::Path;
+#[doc(hidden)]
+pub use observe::describe::{seconds, words};
+pub(crate) use observe::describe::{sentence, with_text};
+pub(crate) use observe::line_effects::LineEffects;
+#[doc(hidden)]
+pub use observe::line_effects::{AppliedAction, FlagView};
 #[doc(hidden)]
 pub use play::checkpoints::BYTES_MAX;
 pub use play::cursor::Stop;
-pub(crate) use play::line_effects::LineEffects;
 #[doc(hidden)]
-pub use play::line_effects::{AppliedAction, Departure, FlagView, LineState, LineView};
+pub use play::events::words_of;
 #[doc(hidden)]
 pub use play::trace::LONG_RUN_EVENTS_MAX;
 #[cfg(feature = "serde")]
@@ -151,18 +163,20 @@ pub use tasks::{Assessment, Change};
 use crate::check::Violation;
 use crate::declare::Declaration;
 use crate::language::{Scenario, parse};
+use crate::process::NodeId;
 use crate::protocols::{PROTOCOLS, Registered};
 use crate::stamps::Stamps;
 #[cfg(doc)]
 use crate::world::TraceEvent;
-use crate::world::World;
+use crate::world::{Plan, World};
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+pub(crate) use build::{expand_chaos, parameters_at, parameters_of, read, world_of};
 use core::cell::{OnceCell, RefCell};
 use draw::lost_entries::LostEntryCache;
-pub(crate) use judge::Judge;
-pub(crate) use play::build::{expand_chaos, parameters_at, parameters_of, read, world_of};
+pub(crate) use expect::Judge;
+use happens_before_sim::design::Design;
 use play::checkpoints::Checkpoints;
 use play::trace::Trace;
 use play::trace_index::TraceIndex;
@@ -298,8 +312,9 @@ pub struct Run {
     stamps: RefCell<Stamps>,
     diagram_cache: RefCell<draw::diagram::DiagramCache>,
     narration: RefCell<narration::NarrationCache>,
-    picture_notes: OnceCell<draw::picture_notes::PictureNotes>,
+    picture_notes: OnceCell<notes::PictureNotes>,
     causes: explain::causes::CauseCache,
+    left_out_rule: &'static str,
     missed_deadline: OnceCell<Stall>,
     outlook: OnceCell<crate::picture::Outlook>,
     yielding: Yielding,
@@ -312,7 +327,7 @@ impl Run {
     /// # Errors
     /// Returns a diagnostic for each mistake in the scenario.
     pub fn new(text: &str) -> Result<Run, Vec<Diagnostic>> {
-        Run::among(text, PROTOCOLS).map_err(play::build::mention_selection)
+        Run::among(text, PROTOCOLS).map_err(build::mention_selection)
     }
 
     /// Like [`new`](Run::new), but the scenario must name one of the `known` protocols. They may
@@ -332,7 +347,7 @@ impl Run {
         protocol: Registered,
         trace: Trace,
     ) -> Run {
-        let world = play::build::world_of(&scenario, &protocol);
+        let world = build::world_of(&scenario, &protocol);
         let names = world.kernel.ids().map(|id| world.kernel.name_of(id)).collect();
         let index = TraceIndex::new(&scenario, protocol.declaration, &world);
         let judge = Judge::new(&scenario, protocol.declaration, &world);
@@ -356,6 +371,7 @@ impl Run {
             narration: RefCell::default(),
             picture_notes: OnceCell::new(),
             causes: OnceCell::new(),
+            left_out_rule: "",
             missed_deadline: OnceCell::new(),
             outlook: OnceCell::new(),
             yielding: Yielding::default(),
@@ -465,8 +481,26 @@ impl Run {
         self.world.violations()
     }
 
+    fn node_named(&self, name: &str) -> Option<NodeId> {
+        let index = self.names.iter().position(|known| known == name)?;
+        Some(NodeId(index as u16))
+    }
+
+    /// The plan of another scenario, for this run's nodes.
+    fn plan_of(&self, scenario: &Scenario) -> Plan {
+        let kernel = &self.world.kernel;
+        let names: Vec<_> = kernel.ids().map(|id| kernel.node_name(id)).collect();
+        Plan::new(scenario, self.protocol.declaration, &names)
+    }
+
+    /// The design with its settings at the cursor, if the scenario describes one.
+    #[doc(hidden)]
+    pub fn design(&self) -> Option<Rc<Design>> {
+        self.world.members.design()
+    }
+
     fn parse_scenario(&self, text: &str) -> Result<Scenario, Vec<Diagnostic>> {
-        parse(text, &play::build::declarations(&self.known))
+        parse(text, &build::declarations(&self.known))
     }
 
     /// The number of checkpoints, and the bytes that they own.

@@ -1,5 +1,6 @@
 //! Reads what `Debug` prints, which is all that the harness knows about a library's types.
 
+use happens_before::diagram::struct_fields;
 use happens_before::draw::hash_of;
 use happens_before::language::shorten;
 use std::fmt::{self, Debug, Write};
@@ -35,49 +36,11 @@ pub fn decoded(text: String) -> String {
     content.filter(is_json).unwrap_or(text)
 }
 
-/// A struct's fields, each on one line. A wrapper around one struct gives that struct's fields. It
-/// is `Err` with the whole text for anything else.
+/// A struct's fields, each on one line. It is `Err` with the whole text for anything else.
 pub fn fields(value: &dyn Debug) -> Result<Vec<(String, String)>, String> {
-    let text = format!("{value:#?}");
-    let lines: Vec<&str> = text.lines().collect();
-    fields_in(&lines).ok_or_else(|| one_line(&lines))
-}
-
-fn fields_in(lines: &[&str]) -> Option<Vec<(String, String)>> {
-    let [opening, body @ .., _] = lines else { return None };
-    let body: Option<Vec<&str>> = body.iter().map(|line| line.strip_prefix("    ")).collect();
-    let body = body?;
-    let items: Vec<&[&str]> =
-        body.chunk_by(|_, next| next.starts_with([' ', '}', ']', ')'])).collect();
-    let is_struct = |opening: &str| {
-        opening.strip_suffix(" {").is_some_and(|name| name.ends_with(char::is_alphanumeric))
-    };
-    if let [only] = items[..]
-        && !opening.ends_with('[')
-        && let Some(inner) = fields_in(only)
-    {
-        return Some(inner);
-    }
-    let field = |item: &&[&str]| {
-        let text = one_line(item);
-        let (name, value) = text.split_once(": ")?;
-        Some((name.to_string(), value.to_string()))
-    };
-    is_struct(opening).then(|| items.iter().filter_map(field).collect())
-}
-
-fn one_line(lines: &[&str]) -> String {
-    let mut text = String::new();
-    for line in lines.iter().map(|line| line.trim()) {
-        if line.starts_with(['}', ']', ')']) && text.ends_with(',') {
-            text.pop();
-        }
-        let is_tight =
-            text.is_empty() || text.ends_with(['[', '(']) || line.starts_with([']', ')']);
-        text += if is_tight { "" } else { " " };
-        text += line;
-    }
-    shorten(text.trim_end_matches(','), VALUE_MAX)
+    let text = format!("{value:?}").replace('\n', " ");
+    let fields = struct_fields(&text).ok_or_else(|| shorten(&text, VALUE_MAX))?;
+    Ok(fields.into_iter().map(|(name, value)| (name.into(), shorten(value, VALUE_MAX))).collect())
 }
 
 #[cfg(test)]
@@ -106,7 +69,7 @@ mod tests {
         let inner = Inner { term: 3, log: vec![(1, "a: b\n")], peers: [(2, Some(true))].into() };
         let fields = fields(&Tuple(Named { inner })).expect("a struct");
         let lines: Vec<String> = fields.iter().map(|(name, it)| format!("{name}={it}")).collect();
-        assert_eq!(lines, ["term=3", r#"log=[(1, "a: b\n")]"#, "peers={ 2: Some(true) }"]);
+        assert_eq!(lines, ["term=3", r#"log=[(1, "a: b\n")]"#, "peers={2: Some(true)}"]);
     }
 
     #[test]

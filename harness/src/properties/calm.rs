@@ -5,7 +5,7 @@ use happens_before::language::listed;
 use happens_before::process::NodeId;
 use happens_before::run::seconds;
 use happens_before::view::Status;
-use happens_before::world::World;
+use happens_before::world::{OpenFault, World};
 use std::ops::Range;
 
 /// The servers that are down.
@@ -19,20 +19,18 @@ pub fn down(world: &World) -> impl Iterator<Item = NodeId> {
 pub fn open_fault(world: &World, spares_minority: bool) -> Option<String> {
     let kernel = &world.kernel;
     let is_spared = spares_minority && 2 * down(world).count() < kernel.servers.into();
-    let of_node = kernel.ids().filter(|id| !kernel.is_client(*id)).find_map(|id| {
-        let node = kernel.node(id);
-        let state = match node.effective_status() {
-            Status::Down if is_spared && id.0 < kernel.servers => return None,
-            Status::Down => "is down",
-            Status::Paused => "is paused",
-            Status::Up if node.slow.0 > 0 => "is slow",
-            Status::Up if !node.disk.faults.is_empty() => "has a faulty disk",
-            Status::Up => return None,
-        };
-        Some(format!("{} {state} at the end", kernel.name_of(id)))
-    });
-    let is_broken = kernel.links.has_cuts() || !kernel.links.clogs.is_empty();
-    of_node.or_else(|| is_broken.then(|| "the network is not healed at the end".to_string()))
+    let counts = |fault: &OpenFault| match *fault {
+        OpenFault::Down(id) if is_spared && id.0 < kernel.servers => false,
+        _ => fault.node().is_none_or(|id| !kernel.is_client(id)),
+    };
+    let (id, state) = match kernel.open_faults().find(counts)? {
+        OpenFault::Down(id) => (id, "is down"),
+        OpenFault::Paused(id) => (id, "is paused"),
+        OpenFault::Slow(id) => (id, "is slow"),
+        OpenFault::Disk(id) => (id, "has a faulty disk"),
+        OpenFault::Network => return Some("the network is not healed at the end".into()),
+    };
+    Some(format!("{} {state} at the end", kernel.name_of(id)))
 }
 
 /// Says that the cluster has had this period to recover, and which servers have stayed down in it.

@@ -166,7 +166,7 @@ fn a_lack_of_progress_is_reported_with_its_reason() {
     let verdict = verdicts.iter().find(|v| v.plain.starts_with("expect progress")).expect("there");
     assert_eq!(verdict.status(), VerdictStatus::Violated);
     assert!(
-        verdict.detail.ends_with("too few servers are up and connected (unavailable: n2, n3)"),
+        verdict.detail.ends_with("the network keeps a quorum of 2 servers out of reach"),
         "{}",
         verdict.detail
     );

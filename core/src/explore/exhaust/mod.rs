@@ -243,7 +243,7 @@ pub fn begin(
         return Err(SearchError::Unfit(Unsupported(format!("That check is {why}."))));
     }
     let mut world = world_of(&scenario, protocol);
-    while world.next_time().is_some_and(|next_us| next_us <= from_us) && world.step() {}
+    world.play_until(from_us, |_| false);
     let search = (explorer.begin)(&world, bounds, wanted).map_err(SearchError::Unfit)?;
     if let Some(check) = wanted.filter(|check| !search.can_judge(*check)) {
         let name = protocol.declaration.checks[usize::from(check)].plain;

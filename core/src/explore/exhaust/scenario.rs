@@ -43,10 +43,7 @@ fn violates_first(text: &str, protocol: &Registered, check: u8) -> bool {
     let Ok(scenario) = parse(text, DECLARATIONS) else { return false };
     let Some(end_us) = scenario.end_us() else { return false };
     let mut world = world_of(&scenario, protocol);
-    while world.violations().is_empty()
-        && world.next_time().is_some_and(|next_us| next_us <= end_us)
-        && world.step()
-    {}
+    world.play_until(end_us, |it| !it.violations().is_empty());
     world.violations().first().is_some_and(|violation| violation.check == check)
 }
 

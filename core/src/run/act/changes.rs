@@ -5,7 +5,7 @@ use crate::language::{
     Action, Diagnostic, Switched, insert_action, parse_action, resolve_protocol, set_time, switch,
 };
 use crate::run::Run;
-use crate::run::play::build::declarations;
+use crate::run::build::declarations;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 

@@ -4,9 +4,9 @@
 
 use crate::language::{Diagnostic, Kind, Scenario, comment_out, remove_bug};
 use crate::run::Run;
-use crate::run::judge::Judge;
-use crate::run::narration::captions::Captions;
-use crate::run::play::build::{final_judgement_us, read};
+use crate::run::build::{final_judgement_us, read};
+use crate::run::expect::Judge;
+use crate::run::observe::captions::Captions;
 use crate::run::play::checkpoints::Checkpoint;
 use crate::run::play::trace::Trace;
 use crate::run::play::trace_index::TraceIndex;
@@ -152,13 +152,6 @@ impl Run {
             || has_dropped && has_new_captions()
     }
 
-    /// The plan of another scenario, for this run's nodes.
-    pub(in crate::run) fn plan_of(&self, scenario: &Scenario) -> Plan {
-        let kernel = &self.world.kernel;
-        let names: Vec<_> = kernel.ids().map(|id| kernel.node_name(id)).collect();
-        Plan::new(scenario, self.protocol.declaration, &names)
-    }
-
     /// Replaces the scenario, and puts the cursor back at the same time, or at the new end if that
     /// is earlier. Events that the change cannot affect are kept.
     ///
@@ -256,13 +249,17 @@ impl Run {
             self.judge.resume(&checkpoint.judge);
         }
         let mut world = self.world_from(last);
-        while world.kernel.events < self.trace.len() {
-            let Some(next_us) = world.next_time() else { break };
-            self.judge.before(next_us, &world);
-            world.step();
-            self.judge.after(&world.kernel.out, &world);
-            world.kernel.out.clear();
-        }
+        let first_step = world.kernel.steps;
+        world.play_until(u64::MAX, |world| {
+            if world.kernel.steps > first_step {
+                self.judge.after(&world.kernel.out, world);
+            }
+            let is_done = world.kernel.events >= self.trace.len();
+            if !is_done && let Some(next_us) = world.next_time() {
+                self.judge.before(next_us, world);
+            }
+            is_done
+        });
         self.judge.before(self.head_us + 1, &world);
         self.narration.take();
         self.index = TraceIndex::new(&self.scenario, declaration, &world);

@@ -2,7 +2,7 @@
 //! is exactly what would happen to its line.
 
 use crate::language::{Action, Diagnostic, shorten};
-use crate::run::play::line_effects;
+use crate::run::observe::line_effects;
 use crate::run::{Edit, Run, STEPS_PER_CALL};
 use crate::world::{LineClass, Skip, TraceEvent, TraceEventKind};
 use alloc::format;

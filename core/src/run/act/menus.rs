@@ -180,11 +180,6 @@ impl Run {
         }
     }
 
-    pub(in crate::run) fn node_named(&self, name: &str) -> Option<NodeId> {
-        let index = self.names.iter().position(|known| known == name)?;
-        Some(NodeId(index as u16))
-    }
-
     /// What a name refers to: a node, or a design's part or region.
     fn target_named(&self, name: &str) -> Option<NodeName> {
         match self.world.kernel.roster() {

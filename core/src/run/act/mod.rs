@@ -3,6 +3,7 @@
 pub(super) mod action_bar;
 pub(super) mod buttons;
 pub(super) mod changes;
+mod design_actions;
 pub(super) mod edit;
 pub(super) mod feasible;
 pub(super) mod menus;

@@ -7,7 +7,7 @@ use super::texts::texts_of;
 use crate::diagram::{Arrangement, Diagram, History, Panel, Past, RequestTrace, duration_text};
 use crate::language::{Expectation, Goal, Kind, Reached};
 use crate::picture::{CLUSTER_FIGURES, draw_logs_as_figure};
-use crate::run::judge::properties::threshold;
+use crate::run::expect::properties::threshold;
 use crate::run::measure::outages::Outages;
 use crate::run::narration::names::Names;
 use crate::run::{Presentation, Run};
@@ -56,7 +56,7 @@ impl Run {
     }
 
     /// The diagram with all its parts, in the protocol's words.
-    pub(super) fn whole_diagram(&self) -> Diagram {
+    pub(in crate::run) fn whole_diagram(&self) -> Diagram {
         let mut diagram = self.diagram_in_own_words();
         diagram.highlights = self.highlights();
         if diagram.arrangement == Arrangement::Logs && !self.declaration().rack.is_empty() {
@@ -178,18 +178,18 @@ impl Run {
             _ => self.follower(start, None),
         };
         let Follower { world, history, next, .. } = slot.insert(follower);
-        while world.kernel.events < cursor {
-            let from = (world.kernel.events - self.first_event()) as usize;
-            if !world.step() {
-                break;
+        let first_step = world.kernel.steps;
+        world.play_until(u64::MAX, |world| {
+            if world.kernel.steps > first_step {
+                let trace = self.trace.kept().until(world.kernel.events);
+                let from = trace.len() - world.kernel.out.drain(..).len();
+                Rc::make_mut(history).follow(world, trace, from, false);
+                if next.is_none() && world.kernel.events >= start + HISTORY_ALIGNMENT_EVENTS {
+                    *next = world.copy();
+                }
             }
-            world.kernel.out.clear();
-            let trace = self.trace.kept().until(world.kernel.events);
-            Rc::make_mut(history).follow(world, trace, from, false);
-            if next.is_none() && world.kernel.events >= start + HISTORY_ALIGNMENT_EVENTS {
-                *next = world.copy();
-            }
-        }
+            world.kernel.events >= cursor
+        });
         history.clone()
     }
 
@@ -197,9 +197,7 @@ impl Run {
     fn follower(&self, start: u32, world: Option<World>) -> Follower {
         let kept = self.checkpoints.last_with(|kept| kept.world.kernel.events < start);
         let mut world = world.unwrap_or_else(|| self.world_from(kept));
-        while world.kernel.events < start && world.step() {
-            world.kernel.out.clear();
-        }
+        world.play_until(u64::MAX, |it| it.kernel.events >= start);
         let trace = self.trace.kept().until(world.kernel.events);
         let mut history = History::default();
         history.follow(&world, trace, if start == 0 { 0 } else { trace.len() }, true);

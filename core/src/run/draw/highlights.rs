@@ -1,7 +1,7 @@
 //! The parts of the picture that captions point at with `# point:`, and for how long.
 
 use crate::language::Kind;
-use crate::run::play::event_fields::fill_placeholders;
+use crate::run::observe::event_fields::fill_placeholders;
 use crate::run::{Beat, Run};
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -2,14 +2,13 @@
 
 pub(super) mod diagram;
 pub(super) mod highlights;
-mod idle_notes;
 pub(super) mod lost_entries;
 pub(super) mod outlook;
-pub(super) mod picture_notes;
+mod picture_notes;
 #[cfg(test)]
 mod picture_tests;
 pub(super) mod plain_figure;
 pub(super) mod presentation;
 pub(super) mod stage;
-mod texts;
+pub(super) mod texts;
 pub(super) mod timeline;

@@ -1,128 +1,16 @@
-//! What a scenario's comments say about its picture: the figure, names, words, places, buttons and
-//! the parts that captions point at. They are read once, when they are first needed.
+//! Applies what a scenario's comments say about its figure and its map.
 
 use crate::diagram::ServiceMap;
-use crate::language::design_lines::{MapFact, MapNote};
-use crate::language::{Kind, PictureNote, set_figure, shorten};
+use crate::language::design_lines::MapFact;
+use crate::language::{PictureNote, set_figure, shorten};
 use crate::picture::{CLUSTER, CLUSTER_FIGURES};
-use crate::run::act::buttons::ScenarioButton;
-use crate::run::narration::wording::Wording;
 use crate::run::{Presentation, Run};
 use alloc::format;
 use alloc::string::String;
-use alloc::vec::Vec;
-use core::cell::OnceCell;
 use happens_before_sim::design::PartKind;
-
-/// The valid notes of one scenario, and warnings about the others.
-#[derive(Default)]
-pub(in crate::run) struct PictureNotes {
-    /// The chosen figure, as (line, name).
-    pub figure: Option<(u32, String)>,
-    pub names: Vec<(u16, String)>,
-    pub wording: Wording,
-    /// The names and places of a design's boxes.
-    map: Vec<MapNote>,
-    pub buttons: Vec<ScenarioButton>,
-    /// The parts that each caption points at, as (line, names), in order of line.
-    pub points: Vec<(u32, Vec<String>)>,
-    /// The parts that a plain figure leaves out, as (line, name).
-    pub hidden: Vec<(u32, String)>,
-    /// The phrases of `wording`, as (line, phrase).
-    pub phrases: Vec<(u32, String)>,
-    /// The title of each node's part at the start. Only a plain figure needs them.
-    pub opening_titles: OnceCell<Vec<(u16, String)>>,
-    /// The number of buttons, valid or not.
-    buttons_seen: usize,
-    warnings: Vec<(u32, String)>,
-}
-
-impl PictureNotes {
-    fn of(run: &Run) -> PictureNotes {
-        let mut notes = PictureNotes::default();
-        let design = run.design();
-        for (line, statement) in (1..).zip(&run.scenario.statements) {
-            if let Some((design, directive)) = design.as_ref().zip(statement.directives().next())
-                && let Some(note) = MapNote::read(directive, design)
-            {
-                let added = note.and_then(|note| notes.add_to_map(note, &statement.kind));
-                let warning =
-                    |why| (line, format!("“{}:” is ignored here; {why}", directive.words));
-                notes.warnings.extend(added.err().map(warning));
-                continue;
-            }
-            let Some(note) = statement.picture_note() else { continue };
-            let added =
-                note.and_then(|note| notes.add(run, line, &note).map_err(|why| note.ignored(&why)));
-            notes.warnings.extend(added.err().map(|warning| (line, warning)));
-        }
-        for (node, name) in &notes.names {
-            notes.wording.allow_name(name, &run.names[usize::from(*node)]);
-        }
-        notes
-    }
-
-    fn add_to_map(&mut self, note: MapNote, statement: &Kind) -> Result<(), String> {
-        if *statement != Kind::Blank {
-            return Err("it needs a line of its own".into());
-        } else if self.map.iter().any(|other| other.rivals(&note)) {
-            return Err("an earlier line already gives this box one".into());
-        }
-        self.map.push(note);
-        Ok(())
-    }
-
-    fn add(&mut self, run: &Run, line: u32, note: &PictureNote) -> Result<(), String> {
-        match note {
-            PictureNote::Figure(name) => {
-                if let Some((first, _)) = self.figure {
-                    return Err(format!("line {first} already chooses the figure"));
-                }
-                self.figure = Some((line, name.clone()));
-            }
-            PictureNote::Name(node, name) => {
-                let id =
-                    run.world.kernel.find(&(*node).into()).ok_or(format!("there is no {node}"))?;
-                if self.names.iter().any(|(named, _)| *named == id.0) {
-                    return Err(format!("{node} already has a name"));
-                }
-                self.names.push((id.0, name.clone()));
-            }
-            PictureNote::Button(button) => {
-                self.buttons_seen += 1;
-                if self.buttons_seen > ScenarioButton::COUNT_MAX {
-                    return Err(format!("the limit is {} buttons", ScenarioButton::COUNT_MAX));
-                }
-                self.buttons.push(ScenarioButton::new(run, button)?);
-            }
-            PictureNote::Words(..) if self.wording.count() == Wording::COUNT_MAX => {
-                return Err(format!("the limit is {} phrases", Wording::COUNT_MAX));
-            }
-            PictureNote::Words(phrase, replacement) => {
-                self.wording.add(phrase, replacement);
-                self.phrases.push((line, phrase.clone()));
-            }
-            PictureNote::Hide(parts) => {
-                self.hidden.extend(parts.iter().map(|it| (line, it.clone())))
-            }
-            PictureNote::Point(parts) => self.points.push((line, parts.clone())),
-            _ => {}
-        }
-        Ok(())
-    }
-}
 
 #[doc(hidden)]
 impl Run {
-    pub(in crate::run) fn picture_notes(&self) -> &PictureNotes {
-        self.picture_notes.get_or_init(|| PictureNotes::of(self))
-    }
-
-    /// The valid `# name:` and `# place:` comments of a design.
-    pub(crate) fn map_notes(&self) -> &[MapNote] {
-        &self.picture_notes().map
-    }
-
     /// Gives the boxes of a design's map their display names and places.
     pub(in crate::run) fn arrange_map(&self, map: &mut ServiceMap) {
         let Some(design) = self.design() else { return };

@@ -41,7 +41,7 @@ fn containers_of(parts: &[Element], at: usize) -> Vec<usize> {
 }
 
 /// The title that a reader sees on a part.
-pub(super) fn title_of<'a>(part: &'a Element, panels: &'a [Panel]) -> &'a str {
+pub(in crate::run) fn title_of<'a>(part: &'a Element, panels: &'a [Panel]) -> &'a str {
     match panels.get(usize::from(part.count)).filter(|_| part.kind == ElementKind::Panel) {
         Some(Panel::Table(it)) => &it.title,
         Some(Panel::Lanes(it)) => &it.title,

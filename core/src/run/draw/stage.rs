@@ -8,7 +8,8 @@ use crate::process::{NodeId, Role};
 use crate::run::Run;
 use crate::run::explain::active_faults;
 use crate::view::{
-    Accused, Flight as Fate, MessageView, NodeView, StageView, Status, TimerView, recent_losses,
+    Accused, Flight as Fate, MessageView, NodeFault, NodeView, StageView, Status, TimerView,
+    recent_losses,
 };
 use crate::world::{Cause, Flight, Held, TimerSlot, TraceEvent};
 use alloc::format;
@@ -138,10 +139,13 @@ impl Run {
             if is_accused { ACCUSED_CELLS_MAX } else { SHOWN_CELLS_MAX },
         );
         let machine = summary.as_ref().map_or_default(|summary| summary.state.clone());
+        let mut ails = active_faults::on_node(node, kernel.now_us);
+        let note = (status == Status::Down).then(|| self.world.members.note_while_down(id));
+        ails.extend(note.flatten().map(|words| NodeFault { fault: "", words: words.into() }));
         NodeView {
             name: self.names[id.index()].clone(),
             status,
-            ails: active_faults::on_node(node, kernel.now_us),
+            ails,
             family,
             role,
             epoch,
@@ -154,19 +158,6 @@ impl Run {
             waiting_since_us: open.map(|operation| operation.invoked_us),
             answer: last.map_or_default(|operation| operation.answer.clone()),
         }
-    }
-
-    /// Whether a leader is connected, in both directions, to enough running servers to commit.
-    pub(in crate::run) fn reaches_quorum(&self, id: NodeId) -> bool {
-        let kernel = &self.world.kernel;
-        let reached = (0..kernel.servers).map(NodeId).filter(|&peer| {
-            peer == id
-                || (kernel.node(peer).ready()
-                    && kernel.links.connected(id, peer)
-                    && kernel.links.connected(peer, id))
-        });
-        let reached: Vec<NodeId> = reached.collect();
-        self.world.members.can_commit(id, kernel.servers, &reached)
     }
 
     fn messages(&self) -> Vec<MessageView> {

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 /// Every text that a reader may see in a diagram, except on a service map, which has names of its own.
 /// The names by which parts refer to each other are not among them.
-pub(super) fn texts_of(diagram: &mut Diagram) -> Vec<&mut String> {
+pub(in crate::run) fn texts_of(diagram: &mut Diagram) -> Vec<&mut String> {
     let mut found = Found::default();
     let figure = &mut diagram.figure;
     for it in &mut figure.parts {

@@ -2,7 +2,7 @@
 //! and the chain of direct causes.
 
 use crate::declare::{EventKind, WORLD_EVENTS};
-use crate::run::play::event_fields::{raised_of, value_of};
+use crate::run::observe::event_fields::{raised_of, value_of};
 use crate::run::{Run, words_of};
 use crate::world::{EventId, NONE, Raised, TraceEvent, TraceEventKind};
 use alloc::string::String;
@@ -80,7 +80,8 @@ pub struct Account {
     /// The rules that fired while handling those inputs. For an event of the simulator, such as a
     /// crash, it also says what that event means.
     pub rules: Vec<Fired>,
-    /// The nearest direct causes, latest first. Each entry is caused by the next.
+    /// The nearest direct causes, latest first. Each entry is caused by the next, and a timer by
+    /// the input on which it was set.
     pub causes: Vec<Before>,
 }
 
@@ -123,7 +124,14 @@ impl Run {
     }
 
     fn cause_of(&self, event: EventId) -> Option<EventId> {
-        let cause = self.traced(event).cause;
+        let traced = self.traced(event);
+        let cause = match traced.what {
+            TraceEventKind::Timer if traced.cause == NONE => {
+                let world = self.world_before(event)?;
+                world.kernel.node(traced.node).timers.get(usize::from(traced.sub))?.set_by
+            }
+            _ => traced.cause,
+        };
         (cause != NONE && cause < event).then_some(cause)
     }
 
@@ -294,6 +302,16 @@ mod tests {
             let handled = &account.handled[0];
             assert_eq!((handled.what, handled.timer, handled.client), ("timer", Some(0), false));
         }
+    }
+
+    #[test]
+    fn a_timer_is_caused_by_the_step_that_set_it() {
+        let run = played();
+        let last = *marks(&run, "election").last().unwrap();
+        let causes = run.account(last).unwrap().causes;
+        let [timer, setter] = [0, 1].map(|it| run.event(causes[it].event).unwrap());
+        assert_eq!((timer.what, setter.node), (TraceEventKind::Timer, timer.node));
+        assert!(is_input(&setter) && timer.time_us - setter.time_us >= 150_000, "{causes:?}");
     }
 
     /// A granted vote is sent once it is on disk. The account lists both the sync and the request,

@@ -80,17 +80,15 @@ impl Source for Narrated<'_> {
         let mut world =
             run.world_from(run.checkpoints.last_with(|it| it.world.kernel.events <= from));
         let mut known = from;
-        loop {
+        world.play_until(u64::MAX, |world| {
             for flight in world.kernel.flights().filter(|it| it.face.send >= known) {
                 let label = world.members.label(flight.payload).filter(|it| !it.text.is_empty());
                 labels.extend(label.map(|it| (flight.face.send, it.text)));
             }
             known = world.kernel.events.max(from);
-            world.kernel.out.clear();
-            if world.kernel.events >= run.event_count() || !world.step() {
-                return labels;
-            }
-        }
+            world.kernel.events >= run.event_count()
+        });
+        labels
     }
 
     fn operation(&self, index: u32) -> Option<(&str, &str)> {

@@ -1,8 +1,8 @@
 //! Compares a node's state before and after one step, by replaying that step on a copy of the
 //! world.
 
-use super::inspect;
 use crate::run::Run;
+use crate::run::observe::inspect;
 use crate::world::EventId;
 use alloc::string::String;
 use alloc::vec::Vec;

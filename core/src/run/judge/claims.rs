@@ -2,9 +2,9 @@
 //! the only place that decides whether a result is a success.
 
 use super::effects::Played;
-use super::verdict::{Verdict, VerdictStatus};
 use crate::declare::CheckKind;
 use crate::language::{Kind, Scenario, listed};
+use crate::run::expect::verdict::{Verdict, VerdictStatus};
 use crate::run::{Run, seconds};
 use alloc::collections::BTreeSet;
 use alloc::format;

@@ -2,7 +2,6 @@
 //! another run than its author meant, so it cannot pass.
 
 use super::claims::{Claim, ClaimKind, ClaimStatus};
-use super::verdict::Verdict;
 use super::warnings::setting_of;
 use crate::check::Judgement;
 use crate::declare::{Declaration, Unit};
@@ -10,7 +9,8 @@ use crate::faults::FAULTS;
 use crate::language::{
     Action, CHAOS, CHAOS_ACTIONS_MAX, Chaos, ChaosKind, Kind, OperationCall, Range, Scenario, Value,
 };
-use crate::run::play::line_effects::{LineEffects, rank_of};
+use crate::run::expect::verdict::Verdict;
+use crate::run::observe::line_effects::{LineEffects, rank_of};
 use crate::run::{Run, seconds};
 use crate::world::{Command, LineClass, World};
 use alloc::collections::BTreeMap;
@@ -34,7 +34,9 @@ impl Played<'_> {
     /// A line that might have had its effect with another seed is not judged.
     pub fn claims(&self, effects: &LineEffects, until_us: u64) -> Vec<(u32, Claim)> {
         let mut missed = BTreeMap::new();
-        missed.extend(self.ignored_commands().into_iter().chain(effects.missed(self, until_us)));
+        missed.extend(
+            self.ignored_commands().into_iter().chain(effects.missed(self.world, until_us)),
+        );
         let mut claims = Vec::new();
         for (line, kind) in self.scenario.lines() {
             let mut add = |name: String, status, why: &str| {
@@ -204,6 +206,14 @@ impl Run {
         let claims = Played::of(self).claims(&self.index.lines, self.head_us).into_iter();
         let missed = claims.filter(|(_, claim)| claim.status != ClaimStatus::Holds);
         missed.map(|(line, claim)| (line, claim.reason)).collect()
+    }
+
+    /// The faults that have found nothing to strike, each with the reason.
+    pub(crate) fn faults_without_target(&self) -> Vec<(&Kind, String)> {
+        let missed = self.index.lines.without_target(&self.world).into_iter();
+        let lines =
+            missed.map(|(line, why)| (&self.scenario.statements[line as usize - 1].kind, why));
+        lines.filter(|(line, _)| line.fault().is_some()).collect()
     }
 
     /// An unknown verdict for each line that cannot do what it says, whatever happens in the run.

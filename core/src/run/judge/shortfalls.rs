@@ -1,11 +1,11 @@
 //! What a run lacks to reach a goal, as data from which the course makes its feedback.
 
-use super::properties::{found_value, holds, threshold, total};
 use crate::check::Judgement;
 use crate::language::{
     Comparison, FieldValue, Kind, Property, Reached, Span, Total, check_index, shorten,
 };
 use crate::run::Run;
+use crate::run::expect::properties::{found_value, holds, threshold, total};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -2,18 +2,18 @@
 //! and time without service.
 
 use crate::declare::Family;
+use crate::language::{Kind, LinkSetting};
 use crate::process::NodeId;
 use crate::run::Run;
-use crate::world::{EventId, NONE, TraceEvent, TraceEventKind};
+use crate::run::observe::critical_path::{Path, critical_path};
+use crate::world::{EventId, TraceEvent, TraceEventKind};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// The client timeout to assume if the protocol has no `client-timeout` parameter.
-const DEFAULT_CLIENT_TIMEOUT_US: u64 = 250_000;
-/// The parameter that sets how long a client waits before it retries.
-const CLIENT_TIMEOUT: &str = "client-timeout";
-/// The most events to follow back from an answer to its request.
-const PATH_EVENTS_MAX: usize = 10_000;
+/// A wait is an outage if it is longer than this time plus this many message delays, whatever the
+/// protocol's own timeouts are.
+const OUTAGE_MIN_US: u64 = 50_000;
+const OUTAGE_MIN_DELAYS: u64 = 6;
 
 /// The costs of a run up to an instant. A message counts when it is sent, whether or not it
 /// arrives, and only once even if the network duplicates it.
@@ -46,8 +46,8 @@ pub struct Counts {
     pub wait: u64,
     /// The longest such time, including operations that are still waiting.
     pub wait_longest: u64,
-    /// The time without service, in virtual µs. It is the sum of all periods, longer than the
-    /// client timeout, in which some client was always waiting and none got an answer.
+    /// The time without service, in virtual µs. It is the sum of all periods in which some client
+    /// was always waiting and none got an answer, if they are longer than 50 ms plus six message delays.
     pub unavailable: u64,
     /// The longest of those periods.
     pub unavailable_longest: u64,
@@ -70,15 +70,6 @@ pub struct KindCount {
     pub messages: u64,
     /// Their total size in bytes.
     pub bytes: u64,
-}
-
-/// The critical path of a client operation: what its answer had to wait for, in sequence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Path {
-    /// The number of message delays.
-    pub messages: u32,
-    /// The number of disk syncs.
-    pub syncs: u32,
 }
 
 impl Counts {
@@ -130,7 +121,7 @@ impl Run {
     pub fn counts(&self) -> Counts {
         let mut counts = Counts::default();
         self.count_messages(&mut counts);
-        let mut availability = Availability::new(self.client_timeout_us());
+        let mut availability = Availability::new(self.longest_normal_wait_us());
         let (mut rounds, mut syncs, mut waits) = (Vec::new(), Vec::new(), Vec::new());
         let (landmarks, kept) = (&self.trace.landmarks, self.trace.kept());
         let is_sync = |event: &&TraceEvent| event.what == TraceEventKind::Durable;
@@ -167,8 +158,8 @@ impl Run {
         counts
     }
 
-    /// The critical path to an answer event, found by following direct causes back to the request
-    /// or to a timer. Returns `None` if the chain breaks, as it does on a slow node, whose delayed
+    /// The critical path to an answer event, found by following causes back to the request or its
+    /// last retry. Returns `None` if the chain breaks, as it does on a slow node, whose delayed
     /// effects name no cause.
     pub fn path_to(&self, answer: EventId) -> Option<Path> {
         critical_path(answer, |id| self.event(id))
@@ -205,12 +196,14 @@ impl Run {
             .collect();
     }
 
-    /// How long a client waits before it retries.
-    fn client_timeout_us(&self) -> u64 {
-        let parameters = crate::run::play::build::parameters_of(self.parsed(), self.declaration());
-        let declared = self.declaration().parameters.iter().zip(parameters);
-        let mut timeouts = declared.filter(|(parameter, _)| parameter.name == CLIENT_TIMEOUT);
-        timeouts.next().map_or(DEFAULT_CLIENT_TIMEOUT_US, |(_, (_, high))| high)
+    /// The longest wait that is no outage. It depends only on the network, so it is the same under
+    /// every protocol.
+    fn longest_normal_wait_us(&self) -> u64 {
+        let latencies = self.parsed().lines().filter_map(|(_, line)| match line {
+            Kind::Network { setting: LinkSetting::Latency(range, ..), .. } => Some(range.high),
+            _ => None,
+        });
+        OUTAGE_MIN_US + OUTAGE_MIN_DELAYS * latencies.fold(self.parsed().latency().high, u64::max)
     }
 
     /// How many times a server became leader, and the highest epoch reported.
@@ -232,29 +225,6 @@ impl Run {
     }
 }
 
-/// Follows direct causes back from an answer, among the events that `event` finds.
-pub(in crate::run) fn critical_path(
-    answer: EventId,
-    event: impl Fn(EventId) -> Option<TraceEvent>,
-) -> Option<Path> {
-    let mut path = Path { messages: 0, syncs: 0 };
-    let mut at = answer;
-    for _ in 0..PATH_EVENTS_MAX {
-        let event = event(at)?;
-        match event.what {
-            TraceEventKind::Receive => path.messages += 1,
-            TraceEventKind::Durable => path.syncs += 1,
-            TraceEventKind::Request | TraceEventKind::Timer => return Some(path),
-            _ => {}
-        }
-        at = event.cause;
-        if at == NONE {
-            return None;
-        }
-    }
-    None
-}
-
 fn is_down(change: &TraceEvent) -> bool {
     change.b == crate::view::Status::Down as u32
 }
@@ -268,7 +238,7 @@ pub(in crate::run) fn median(values: Vec<u64>) -> u64 {
 
 /// Adds up the periods in which clients wait and none is answered.
 struct Availability {
-    client_timeout_us: u64,
+    normal_wait_us: u64,
     /// Each waiting client, with its number of open operations.
     waiting: Vec<(NodeId, u32)>,
     /// When the current period without an answer began, if a client is waiting.
@@ -278,9 +248,9 @@ struct Availability {
 }
 
 impl Availability {
-    fn new(client_timeout_us: u64) -> Availability {
+    fn new(normal_wait_us: u64) -> Availability {
         Availability {
-            client_timeout_us,
+            normal_wait_us,
             waiting: Vec::new(),
             since_us: None,
             total_us: 0,
@@ -325,7 +295,7 @@ impl Availability {
     fn end(&mut self, now_us: u64) {
         let Some(since_us) = self.since_us.take() else { return };
         let span_us = now_us - since_us;
-        if span_us > self.client_timeout_us {
+        if span_us > self.normal_wait_us {
             self.total_us += span_us;
             self.longest_us = self.longest_us.max(span_us);
         }
@@ -397,11 +367,11 @@ mod tests {
         assert!(wait_longest < 1_000_000, "{wait_longest}");
     }
 
-    /// How long the first operation waited, if that exceeds the client timeout.
+    /// How long the first operation waited, if that is an outage.
     fn first_election(run: &Run) -> u64 {
         let first = run.world().members.history().iter().next().and_then(|operation| {
             operation.returned_us.map(|returned_us| returned_us - operation.invoked_us)
         });
-        first.filter(|&wait_us| wait_us > DEFAULT_CLIENT_TIMEOUT_US).unwrap_or(0)
+        first.filter(|&wait_us| wait_us > run.longest_normal_wait_us()).unwrap_or(0)
     }
 }

@@ -3,7 +3,7 @@
 use super::table::{Condition, SENDER};
 use crate::language::Name;
 use crate::process::NodeId;
-use crate::run::play::event_fields::fill_placeholders;
+use crate::run::observe::event_fields::fill_placeholders;
 use crate::run::{Run, parameters_at};
 use crate::world::{TraceEvent, TraceEventKind};
 use alloc::format;

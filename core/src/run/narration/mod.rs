@@ -3,7 +3,6 @@
 
 mod actions;
 pub(super) mod caption_pins;
-pub(super) mod captions;
 mod circumstances;
 pub(super) mod cite;
 mod commentary;
@@ -19,7 +18,6 @@ mod table;
 #[cfg(test)]
 mod tests;
 mod updates;
-pub(super) mod wording;
 
 use super::{Beat, Run};
 use crate::declare::CheckKind;
@@ -115,7 +113,7 @@ impl Run {
     /// A few sentences for the report on a finished run, if a fault keeps it from making progress or
     /// its clients have had no answer for long. A design has [a diagnosis](Run::diagnose_design) instead.
     pub fn stall(&self) -> Option<String> {
-        outcome::stall(self)
+        outcome::stall(self).map(|it| self.with_display_names(&it))
     }
 
     /// Whether the [story](Run::story)'s narrated caption at this time is about a design's damaged data.

@@ -5,7 +5,8 @@
 
 use super::sentences::Sentences;
 use super::table::{Condition, Role, Table};
-use super::wording::Wording;
+use crate::run::notes::wording::Wording;
+use crate::run::observe::describe::capitalised;
 use crate::run::{Run, parameters_at};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -87,7 +88,15 @@ impl Names {
     fn without_echoes(&self, text: String) -> String {
         self.changed().fold(text, |text, (_, name)| {
             let noun = name.to_lowercase();
-            text.replace(&[&noun, " ", name].concat(), &noun)
+            let echo = [&noun, " ", name].concat();
+            let is_whole = |(at, _): &(usize, &str)| {
+                !text[..*at].ends_with(char::is_alphanumeric)
+                    && !text[at + echo.len()..].starts_with(char::is_alphanumeric)
+            };
+            match text.match_indices(&echo).find(is_whole) {
+                Some((at, _)) => [&text[..at], &noun, &text[at + echo.len()..]].concat(),
+                None => text,
+            }
         })
     }
 
@@ -128,6 +137,7 @@ impl Names {
                     // "The broker b1" does not become "The broker the broker".
                     let said = out.len().checked_sub(name.len() + 1).filter(|&at| {
                         out.get(at..out.len() - 1).is_some_and(|it| it.eq_ignore_ascii_case(name))
+                            && !out[..at].ends_with(char::is_alphanumeric)
                     });
                     if said.is_some() {
                         out.pop();
@@ -168,14 +178,4 @@ impl Run {
     pub fn with_display_names(&self, text: &str) -> String {
         Names::given(self).renamed(text)
     }
-}
-
-/// The text with a capital, unless its first word is a name such as "n1".
-pub(super) fn capitalised(text: &str) -> String {
-    let mut text = String::from(text);
-    let is_name = text.split(' ').next().is_some_and(|word| word.contains(char::is_numeric));
-    if let Some(first) = text.get_mut(..1).filter(|_| !is_name) {
-        first.make_ascii_uppercase();
-    }
-    text
 }

@@ -1,12 +1,12 @@
 //! Captions that say how things stand: the last one of a run, and the updates before it.
 
 use super::commentary::of_damage;
-use super::names::capitalised;
 use super::sentences::{QUOTE_MAX, Sentences};
 use crate::check::{Judgement, Violation};
 use crate::diagram::duration_text;
 use crate::language::{listed, shorten};
 use crate::measure::Measure;
+use crate::run::observe::describe::capitalised;
 use crate::run::{Run, seconds};
 use crate::view::Status;
 use crate::world::{Operation, Question, Reason, Situation, World};

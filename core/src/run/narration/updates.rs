@@ -146,8 +146,8 @@ impl Updates {
         let checkpoint = run.checkpoints.last_with(|it| it.time_us < time_us);
         self.follower.take_if(|world| checkpoint.is_some_and(|it| it.steps > world.kernel.steps));
         let world = self.follower.get_or_insert_with(|| run.world_from(checkpoint));
-        while world.next_time().is_some_and(|next_us| next_us < time_us) && world.step() {
-            world.kernel.out.clear();
+        if let Some(before_us) = time_us.checked_sub(1) {
+            world.play_until(before_us, |_| false);
         }
         outcome::situation(world, time_us)
     }

@@ -3,7 +3,7 @@
 //! they stay evenly spaced. After its opening, a long run takes them only where a segment begins,
 //! and those have a limit of their own.
 
-use crate::run::judge::Progress;
+use crate::run::expect::Progress;
 use crate::world::World;
 use alloc::vec::Vec;
 

@@ -2,8 +2,9 @@
 
 use super::trace::{Trace, Window, is_routine};
 use crate::check::Violation;
-use crate::run::Run;
-use crate::world::{Cause, EventId, NONE, TraceEvent};
+use crate::run::{Run, with_text};
+use crate::world::{Cause, EventId, NONE, Operation, TraceEvent, TraceEventKind};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// What has been computed by replay. It is dropped when the scenario changes.
@@ -115,11 +116,47 @@ impl Run {
             let mut world = self.world_from(checkpoint);
             window.truncate(0);
             window.move_to(ids.start);
-            while world.kernel.events < ids.end && world.step() {
-                let is_wanted = world.kernel.events > ids.start;
-                world.kernel.out.drain(..).filter(|_| is_wanted).for_each(|it| window.push(it));
-            }
+            world.play_until(u64::MAX, |world| {
+                if world.kernel.events > ids.start {
+                    world.kernel.out.iter().for_each(|it| window.push(*it));
+                }
+                world.kernel.events >= ids.end
+            });
         }
         window.get(id)
+    }
+}
+
+/// Describes the event with this ID in one line, such as "n1 sends append #4 to n2 (term 1)".
+///
+/// # Panics
+/// If the run has no such event.
+pub fn words_of(run: &Run, event: u32) -> String {
+    let it = &run.event(event).expect("the run has this event");
+    with_text(it, run.names(), run.declaration(), run.text_of(event).unwrap_or(""))
+}
+
+#[doc(hidden)]
+impl Run {
+    /// The body of the message that an event sends, receives or loses, or the lines that it logs.
+    /// Only guest nodes and the harness's recordings have these, and only up to the cursor. Long texts are cut short.
+    pub fn text_of(&self, event: u32) -> Option<&str> {
+        let it = self.event(event)?;
+        let is_arrival = matches!(it.what, TraceEventKind::Receive | TraceEventKind::Lost);
+        self.world.members.text_of(if is_arrival { it.cause } else { event })
+    }
+}
+
+impl Run {
+    /// Whether an operation's client is still waiting for it. A client that has restarted has
+    /// forgotten its earlier operations.
+    pub(in crate::run) fn is_awaited(&self, operation: &Operation) -> bool {
+        let earlier = self.trace.landmarks.among(0..self.first_event()).iter().map(|(_, it)| it);
+        let later = earlier.chain(self.events()).rev();
+        let mut later = later.take_while(|event| event.time_us > operation.invoked_us);
+        let boots = |event: &TraceEvent| {
+            (event.what, event.node) == (TraceEventKind::Boot, operation.id.client)
+        };
+        operation.returned_us.is_none() && !operation.given_up && !later.any(boots)
     }
 }

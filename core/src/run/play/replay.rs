@@ -1,8 +1,8 @@
 //! Rebuilds an earlier world by replaying from a checkpoint.
 
-use super::build;
 use super::checkpoints::Checkpoint;
 use crate::run::Run;
+use crate::run::build;
 use crate::world::{EventId, World};
 
 impl Run {
@@ -25,28 +25,20 @@ impl Run {
         if event < world.kernel.events {
             return None;
         }
-        let mut steps = world.kernel.steps;
-        while world.kernel.events <= event {
-            steps = world.kernel.steps;
-            if !world.step() {
-                return None;
-            }
-            world.kernel.out.clear();
-        }
-        let mut world = self.world_from(checkpoint);
-        while world.kernel.steps < steps {
-            world.step();
-            world.kernel.out.clear();
-        }
-        Some(world)
+        world.play_until(u64::MAX, |it| it.kernel.events > event);
+        let steps = (world.kernel.events > event).then(|| world.kernel.steps - 1)?;
+        Some(self.world_after(steps))
+    }
+
+    /// The world after this many steps.
+    fn world_after(&self, steps: u64) -> World {
+        let mut world = self.world_from(self.checkpoints.last_with(|it| it.steps <= steps));
+        world.play_until(u64::MAX, |it| it.kernel.steps >= steps);
+        world
     }
 
     /// Rebuilds the cursor's world as it was after this many steps.
     pub(in crate::run) fn restore(&mut self, steps: u64) {
-        self.world =
-            self.world_from(self.checkpoints.last_with(|checkpoint| checkpoint.steps <= steps));
-        while self.world.kernel.steps < steps && self.world.step() {
-            self.world.kernel.out.clear();
-        }
+        self.world = self.world_after(steps);
     }
 }

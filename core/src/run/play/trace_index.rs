@@ -1,10 +1,10 @@
 //! Reads the trace once, as it grows, and keeps what a player asks for often. It never affects the
 //! run.
 
-use super::line_effects::LineEffects;
 use crate::declare::Declaration;
 use crate::language::Scenario;
-use crate::run::narration::captions::Captions;
+use crate::run::observe::captions::Captions;
+use crate::run::observe::line_effects::LineEffects;
 use crate::world::{EventId, TraceEvent, TraceEventKind, World};
 use alloc::string::String;
 use alloc::vec::Vec;

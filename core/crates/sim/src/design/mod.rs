@@ -21,7 +21,7 @@ pub use graph::Call;
 pub use instances::{Duty, Instance};
 pub use metrics::{Metric, Period, Subject, Threshold};
 pub use roster::Roster;
-pub use settings::{Setting, Settings, Unit};
+pub use settings::{Nature, Setting, Settings, SideEffect, Unit};
 pub use steps::{Handler, Route, Stage, Step, Verb};
 pub use tables::{Changes, KeySource, Table};
 
@@ -232,6 +232,18 @@ impl Design {
         own.and_then(|(_, settings)| settings.get(setting))
             .or_else(|| caller.settings.get(setting))
             .unwrap_or_else(|| setting.default_for_call(caller.kind, callee.kind))
+    }
+
+    /// A setting's value for each call, or for each part that has it.
+    #[doc(hidden)]
+    pub fn values_of(&self, setting: Setting) -> Vec<u64> {
+        let has_it = |part: &Part| setting.applies_to(part.kind);
+        if setting.is_of_calls() {
+            let calls = self.calls().into_iter().filter(|it| has_it(&self.parts[it.from]));
+            calls.map(|it| self.call_setting(it.from, it.to, setting)).collect()
+        } else {
+            self.parts.iter().filter(|it| has_it(it)).map(|it| it.get(setting)).collect()
+        }
     }
 }
 

@@ -1,5 +1,5 @@
-//! Reads the fields of a message from its text: JSON, Rust's derived `Debug` or protobuf's text
-//! format. Text that is none of these has no fields.
+//! The one reader of users' messages and state, which we know only as text: JSON, Rust's derived
+//! `Debug` or protobuf's text format. Text that is none of these has no fields.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -24,6 +24,45 @@ pub fn message_fields(text: &str) -> Vec<(String, &str)> {
         collect(inner, "", 0, &mut fields);
     }
     fields
+}
+
+/// The fields of a message without the numbers by which a reply is matched to its request, so that
+/// a message which is sent again has the same ones.
+#[doc(hidden)]
+pub fn payload_fields(text: &str) -> Vec<(String, &str)> {
+    let mut fields = message_fields(text);
+    fields.retain(|(name, _)| !["msg_id", "in_reply_to"].contains(&name.as_str()));
+    fields
+}
+
+/// The fields of a struct, each with its whole value. A wrapper around one struct has that struct's
+/// fields. It is `None` for anything else.
+#[doc(hidden)]
+pub fn struct_fields(text: &str) -> Option<Vec<(&str, &str)>> {
+    let (mut text, mut found) = (text, None);
+    while let Some(inner) = content(text) {
+        let fields = items(inner);
+        let is_struct = text.starts_with(is_in_name) && text.ends_with('}');
+        if is_struct && fields.iter().all(|(name, _)| !name.is_empty()) {
+            found = Some(fields.clone());
+        }
+        let [(_, only)] = fields[..] else { break };
+        text = only;
+    }
+    found
+}
+
+/// The items of a list, a set or a map, as they are written. Any other value is one item.
+#[doc(hidden)]
+pub fn collection_items(value: &str) -> Vec<&str> {
+    let inner = value.strip_circumfix(['[', '{'], [']', '}']).unwrap_or(value);
+    let commas = outermost(inner).filter(|&(_, byte)| byte == b',').map(|(at, _)| at);
+    let (mut items, mut start) = (Vec::new(), 0);
+    for end in commas.chain([inner.len()]) {
+        items.push(inner[start..end].trim());
+        start = end + 1;
+    }
+    items
 }
 
 fn collect<'a>(inner: &'a str, path: &str, depth: usize, fields: &mut Vec<(String, &'a str)>) {
@@ -77,10 +116,12 @@ pub(super) fn items(inner: &str) -> Vec<(&str, &str)> {
             None => (!matches!(text, "" | "..")).then_some(("", text)),
         });
     };
+    // Protobuf's text format has only a space between its fields.
+    let has_commas = outermost(inner).any(|(_, byte)| byte == b',');
     for (at, byte) in outermost(inner) {
-        // Protobuf's text format has only a space between its fields.
         let has_value = || !inner[colon.map_or(start, |it| it + 1)..at].trim().is_empty();
-        if byte == b',' || byte == b' ' && is_text_format(&inner[at + 1..]) && has_value() {
+        let ends_field = || !has_commas && is_text_format(&inner[at + 1..]) && has_value();
+        if byte == b',' || byte == b' ' && ends_field() {
             push(start, colon.take(), at);
             start = at + 1;
         } else if byte == b':' {
@@ -91,13 +132,16 @@ pub(super) fn items(inner: &str) -> Vec<(&str, &str)> {
     items
 }
 
-/// The commas, colons and spaces that are in no bracket or string.
+/// The commas, colons and spaces that are in no bracket, string or character.
 fn outermost(text: &str) -> impl Iterator<Item = (usize, u8)> {
     let (mut depth, mut is_quoted, mut is_escaped) = (0u32, false, false);
-    text.bytes().enumerate().filter(move |&(_, byte)| {
+    let is_character =
+        move |at: usize| at > 0 && matches!(text.as_bytes()[at - 1..], [b'\'', _, b'\'', ..]);
+    text.bytes().enumerate().filter(move |&(at, byte)| {
         match byte {
             _ if is_escaped => is_escaped = false,
             b'\\' => is_escaped = true,
+            _ if !is_quoted && is_character(at) => {}
             b'"' => is_quoted = !is_quoted,
             _ if is_quoted => {}
             b'{' | b'[' | b'(' => depth += 1,
@@ -111,9 +155,25 @@ fn outermost(text: &str) -> impl Iterator<Item = (usize, u8)> {
 
 #[cfg(test)]
 mod tests {
-    use super::message_fields;
+    use super::{collection_items, message_fields, struct_fields};
     use alloc::format;
     use alloc::vec::Vec;
+
+    #[test]
+    fn a_struct_keeps_its_values_whole_whatever_they_contain() {
+        let text = r#"Tuple(Named { inner: Inner { quote: '"', log: [(1, "a: b, }")], conf: voters: 1 voters: 2 } })"#;
+        let fields =
+            [("quote", r#"'"'"#), ("log", r#"[(1, "a: b, }")]"#), ("conf", "voters: 1 voters: 2")];
+        assert_eq!(struct_fields(text), Some(fields.into()));
+        assert_eq!(struct_fields("Node { vote: Some(1) }"), Some([("vote", "Some(1)")].into()));
+        for other in ["[1, 2]", "Pair(1, 2)", "{1: 2}", "leader", ""] {
+            assert_eq!(struct_fields(other), None, "{other}");
+        }
+        assert_eq!(
+            collection_items(r#"[Add(9, 9), "a, b", ',']"#),
+            ["Add(9, 9)", r#""a, b""#, "','"]
+        );
+    }
 
     #[test]
     fn fields_are_read_from_json_debug_and_protobuf() {

@@ -27,7 +27,7 @@ pub use history::{History, Past};
 pub use key_ring::{KeyRing, RingArc};
 pub use lanes::{Arrow, Band, Lane, Lanes, Point, Span};
 pub use load::{Bar, Bars, Flow, Queue, Queues};
-pub use message_fields::message_fields;
+pub use message_fields::{collection_items, message_fields, payload_fields, struct_fields};
 pub use message_type::message_type;
 pub use panels::{Edge, Gauge, Graph, Plot, Series};
 pub use scatter::{Scatter, ScatterBand, ScatterDot};

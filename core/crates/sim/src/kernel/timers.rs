@@ -3,7 +3,7 @@
 use super::queue::QueueKey;
 use super::{Kernel, Pending, Raised, SLEW, STEP};
 use crate::process::NodeId;
-use crate::trace::{TraceEvent, TraceEventKind};
+use crate::trace::{EventId, TraceEvent, TraceEventKind};
 use crate::view::Status;
 
 /// The state of one of a node's timers.
@@ -17,6 +17,8 @@ pub struct TimerSlot {
     pub deadline_us: u64,
     /// The virtual time at which it was set.
     pub since_us: u64,
+    /// The input on which it was set.
+    pub set_by: EventId,
     /// When it fires. `None` while its clock is stopped.
     pub(super) due: Option<QueueKey>,
     /// Its entry in the event queue, which may come up before it is due.
@@ -27,7 +29,7 @@ pub struct TimerSlot {
 impl Kernel {
     /// Sets the timer in a slot, with a deadline on the node's monotonic clock.
     pub fn set_timer(&mut self, id: NodeId, slot: u8, deadline_us: u64) {
-        let now_us = self.now_us;
+        let (now_us, cause) = (self.now_us, self.cause);
         let timers = &mut self.node_mut(id).timers;
         let index = usize::from(slot);
         if timers.len() <= index {
@@ -35,6 +37,7 @@ impl Kernel {
         }
         let timer = &mut timers[index];
         (timer.armed, timer.deadline_us, timer.since_us) = (true, deadline_us, now_us);
+        timer.set_by = cause;
         timer.generation += 1;
         self.schedule_timer(id, slot);
     }

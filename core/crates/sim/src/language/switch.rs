@@ -92,6 +92,16 @@ pub fn switch(
     switch_lines(&frozen, &scenario, from, to).map(|(switched, _)| switched)
 }
 
+impl Scenario {
+    /// The lines of this protocol that a [`switch`] has turned into comments.
+    #[doc(hidden)]
+    pub fn disabled_lines(&self, protocol: &str) -> Vec<Kind> {
+        let prefix = format!("{DISABLED_PREFIX}{protocol}: ");
+        let comments = self.statements.iter().filter(|it| it.kind == Kind::Blank);
+        comments.filter_map(|it| parse::kind_of(it.to_string().strip_prefix(&prefix)?)).collect()
+    }
+}
+
 /// A line that is being converted to the new protocol.
 struct Line<'a> {
     /// The original line, without its ending.

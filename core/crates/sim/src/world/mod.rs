@@ -40,8 +40,8 @@ pub use crate::evidence::Cause;
 pub use crate::kernel::world_events::*;
 pub use crate::kernel::{
     Clock, DiskState, FaultState, Flight, Held, INBOX_MAX, Impairment, Input, Kernel, Limit,
-    LinkSettings, Links, MessageHeader, Model, Node, OutgoingHeader, Pending, PlannedFate, Raised,
-    TimerSlot, WALL_START_US, WallClock,
+    LinkSettings, Links, MessageHeader, Model, Node, OpenFault, OutgoingHeader, Pending,
+    PlannedFate, Raised, TimerSlot, WALL_START_US, WallClock,
 };
 pub use crate::operation::Operation;
 #[doc(hidden)]
@@ -61,6 +61,8 @@ pub use random_runs::{HangingDisk, Pace, RandomRuns};
 pub use reasons::{Question, Reason, WhyNot};
 pub use registered::Registered;
 pub use situation::Situation;
+#[doc(hidden)]
+pub use step::Halt;
 pub use view::{Exchange, WorldView};
 
 use crate::check::{Evidence, Violation};

@@ -396,6 +396,13 @@ pub trait Protocol: 'static {
         None
     }
 
+    /// A word or two for the picture about a node that is down, and so has no state of its own to show.
+    #[doc(hidden)]
+    fn note_while_down(checker: &Self::Check, node: NodeId) -> Option<&'static str> {
+        let _ = (checker, node);
+        None
+    }
+
     /// Takes notes for [`diagram`](Protocol::diagram) after a step that concerned this node.
     /// `events` are the node's events in that step. It is also called once for every node, at the
     /// start and now and then in a long run.

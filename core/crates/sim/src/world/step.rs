@@ -5,7 +5,42 @@ use crate::check::Finding;
 use crate::kernel::Queued;
 use crate::process::NodeId;
 
+/// Why [`World::play_until`] has returned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Halt {
+    /// No other step is due by the time.
+    Reached,
+    /// The caller has seen enough.
+    Done,
+    /// The world has reached a [limit](World::limit).
+    Overloaded,
+}
+
 impl World {
+    /// Takes the steps that are due by `until_us`, and discards their events.
+    ///
+    /// `is_done` is asked before the first step and after each one, and finds that step's events in
+    /// `kernel.out`. It is also where a caller keeps to its budget.
+    #[inline]
+    pub fn play_until(
+        &mut self,
+        until_us: u64,
+        mut is_done: impl FnMut(&mut World) -> bool,
+    ) -> Halt {
+        loop {
+            let is_done = is_done(self);
+            self.kernel.out.clear();
+            if is_done {
+                return Halt::Done;
+            } else if self.is_overloaded() {
+                return Halt::Overloaded;
+            } else if self.next_time().is_none_or(|next_us| next_us > until_us) {
+                return Halt::Reached;
+            }
+            self.step();
+        }
+    }
+
     /// When the next step is due.
     pub fn next_time(&mut self) -> Option<u64> {
         let line = self.plan.at.get(self.next_line).map(|line| line.time_us);

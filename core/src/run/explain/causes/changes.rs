@@ -1,7 +1,8 @@
 //! Says what a step changed in a node that has no captions, such as a library under the harness.
 
-use crate::diagram::message_fields;
+use crate::diagram::{collection_items, message_fields};
 use crate::language::{listed, shorten};
+use crate::run::explain::field_history::is_ignored;
 use crate::run::{FieldChange, Run};
 use crate::world::{EventId, TraceEvent, TraceEventKind as Kind};
 use alloc::format;
@@ -10,13 +11,6 @@ use alloc::vec::Vec;
 
 const FIELDS_MAX: usize = 3;
 const VALUE_MAX: usize = 40;
-/// The simulator's own fields, and a program's log.
-pub(super) const IGNORED: [&str; 6] = ["status", "disk", "clock", "wall clock", "inbox", "log"];
-
-/// Whether a field is not part of a node's own state. Only a program's `log` is what it has printed.
-pub(in crate::run::explain) fn is_ignored(run: &Run, name: &str) -> bool {
-    IGNORED.contains(&name) && (name != "log" || run.declaration().has_guests())
-}
 
 /// Such as "term: 2 → 3; vote: None → Some(1).". It is empty if there is nothing to say. A restart is
 /// compared with the moment before the crash.
@@ -122,23 +116,12 @@ pub(in crate::run::explain) fn part(FieldChange { name, before, after }: &FieldC
     if !inner.is_empty() {
         return inner.join("; ");
     }
-    let [old, new] = [before, after].map(items);
+    let [old, new] = [before, after].map(collection_items);
     let differing = |own: &[&str], other: &[&str]| {
         let pieces: Vec<&str> = own.iter().copied().filter(|it| !other.contains(it)).collect();
         shorten(&pieces.join(", "), 2 * VALUE_MAX)
     };
     format!("{name}: …{} → …{}", differing(&old, &new), differing(&new, &old))
-}
-
-/// The items of a list, a set or a map. Any other value is one item.
-fn items(value: &str) -> Vec<&str> {
-    let inner = value.strip_circumfix(['[', '{'], [']', '}']);
-    let mut depth = 0;
-    let is_between = |letter: char| {
-        depth += i32::from("([{".contains(letter)) - i32::from(")]}".contains(letter));
-        letter == ',' && depth == 0
-    };
-    inner.unwrap_or(value).split(is_between).map(str::trim).collect()
 }
 
 #[cfg(test)]

@@ -55,10 +55,10 @@ pub(super) fn cited(
     let best = |(span, nodes): (Range<u64>, Vec<NodeId>)| {
         let fit = |(id, event): &(EventId, TraceEvent)| {
             let interest = match event.what {
-                Kind::Mark => 2 + u8::from(phrases.is_narrated(event)),
                 Kind::Timer | Kind::Durable | Kind::Send => 0,
-                Kind::Receive | Kind::Request => 1,
-                _ => 3,
+                Kind::Mark if phrases.is_narrated(event) => 2,
+                Kind::Mark | Kind::Receive | Kind::Request => 1,
+                _ => 2,
             };
             let named = [event.node, event.peer].iter().filter(|it| nodes.contains(it)).count();
             let is_subject = nodes.contains(&event.node);

@@ -1,8 +1,7 @@
-//! Follows the messages of the operations in a wrong history: which were lost, came too late for
-//! another of its operations or came twice, and which fault was in their way.
+//! Follows the messages of the operations in a wrong history: which were lost or came too late for
+//! another of its operations, and which fault was in their way.
 
 use super::Failure;
-use crate::diagram::message_type;
 use crate::language::listed;
 use crate::process::NodeId;
 use crate::run::Run;
@@ -21,8 +20,6 @@ const STEPS_MAX: usize = 2;
 /// The operations that a check cites.
 pub(super) struct Operations<'a> {
     run: &'a Run,
-    /// From the first of their requests to the failure's last cause.
-    events: Range<EventId>,
     /// By the send event of each message that they have caused: its operation, and how it ends.
     sent: BTreeMap<EventId, (u32, Option<(EventId, Kind)>)>,
     /// The event that sends each one's reply.
@@ -65,7 +62,7 @@ impl<'a> Operations<'a> {
             }
             origins.insert(id, (operation, hops + u8::from(event.what == Kind::Send)));
         }
-        Operations { run, events: origins.keys().next().map_or(end, |it| *it)..end, sent, replies }
+        Operations { run, sent, replies }
     }
 
     /// The events that send the replies, each with its operation.
@@ -74,7 +71,7 @@ impl<'a> Operations<'a> {
     }
 
     pub fn is_empty(&self) -> bool {
-        self.events.is_empty()
+        self.sent.is_empty()
     }
 
     /// The messages that were lost or late, each as its event and its sentence.
@@ -135,61 +132,9 @@ impl<'a> Operations<'a> {
         Some((id, format!("A partition separates {} from {}.", side(lost.node), side(lost.peer))))
     }
 
-    /// The latest copy of a request that one server has passed to another more than once.
-    pub fn repeats(&self, phrases: &Phrases) -> Option<(EventId, String)> {
-        let run = self.run;
-        let is_client = |node: NodeId| run.world().kernel.is_client(node);
-        let is_request = |id: &&EventId| run.trace.get(**id).is_some_and(|it| is_client(it.node));
-        let requests = self.sent.keys().filter(is_request).filter_map(|&id| run.text_of(id));
-        // Only a request that writes a value can be told from others.
-        let requests: Vec<&str> =
-            requests.filter(|it| pieces(it).filter(|it| !it.is_empty()).count() > 2).collect();
-        let mut copies: BTreeMap<(NodeId, NodeId, usize), usize> = BTreeMap::new();
-        let mut latest = None;
-        let receipts = run
-            .trace
-            .known(self.events.clone())
-            .filter(|(_, it)| it.what == Kind::Receive && !is_client(it.peer));
-        for (id, event) in receipts.take_while(|_| !requests.is_empty()) {
-            let text = run.text_of(id).unwrap_or_default();
-            let is_copy =
-                |request: &&str| pieces(request).all(|piece| pieces(text).any(|it| it == piece));
-            if let Some(request) =
-                requests.iter().position(|it| message_type(it) == message_type(text) && is_copy(it))
-            {
-                let count = copies.entry((event.peer, event.node, request)).or_default();
-                *count += 1;
-                latest = (*count > 1).then_some((id, event, *count)).or(latest);
-            }
-        }
-        let (id, event, count) = latest?;
-        let ([to, from], label) =
-            ([event.node, event.peer].map(|it| phrases.name(it.0)), phrases.label(event.cause));
-        Some((
-            id,
-            format!(
-                "{to} receives the same “{label}” from {from} again. It has now had it {count} times."
-            ),
-        ))
-    }
-
     /// The node that answered last, with the events between the first answer and that one.
     pub fn last_server(&self) -> Option<(NodeId, Range<EventId>)> {
         let first = self.replies.values().map(|it| it.0).min()?;
         self.replies.values().max_by_key(|it| it.0).map(|(last, reply)| (reply.node, first..*last))
     }
-
-    /// The latest event between the answers that stops a node which gave one.
-    pub fn outage(&self) -> Option<EventId> {
-        let is_stop = |it: &TraceEvent| {
-            matches!(it.what, Kind::Crash | Kind::Kill | Kind::Exit | Kind::Wipe)
-                && self.replies.values().any(|reply| reply.1.node == it.node)
-        };
-        Some(self.run.trace.known(self.last_server()?.1).filter(|(_, it)| is_stop(it)).last()?.0)
-    }
-}
-
-/// The pieces of a message's text, apart from the id that each hop gives it.
-fn pieces(text: &str) -> impl Iterator<Item = &str> {
-    text.split([',', '{', '}']).filter(|it| !it.contains("\"msg_id\""))
 }

@@ -1,6 +1,6 @@
 //! "How it happened": derives the few events that led to a violation, for any protocol.
 //!
-//! [`faults`] finds out by replay which faults were necessary, and [`choice`] chooses the steps.
+//! [`faults`] finds out by replay which faults were necessary, and the [`rules`] choose the steps.
 //! Nothing is computed until somebody draws the violation.
 //! A design has too many requests for that choice, and tells the [`history`] of the key itself.
 
@@ -14,6 +14,7 @@ mod messages;
 mod parting;
 mod past;
 mod places;
+mod rules;
 mod values;
 
 use crate::check::Violation;
@@ -21,9 +22,9 @@ use crate::diagram::{CauseStep, Causes};
 use crate::language::{Scenario, shorten};
 use crate::process::NodeId;
 use crate::run::Run;
+use crate::run::build;
 use crate::run::narration::Phrases;
-use crate::run::play::build;
-use crate::world::EventId;
+use crate::world::{EventId, Halt};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -32,7 +33,7 @@ use faults::Need;
 
 /// All replays for one violation together take no more steps than this, and users' programs do no
 /// more work.
-pub(super) const REPLAY_STEPS_MAX: u64 = 400_000;
+const REPLAY_STEPS_MAX: u64 = 400_000;
 const REPLAY_GUEST_WORK_MAX: u64 = 300_000_000;
 /// The most characters of the violation's own sentence that its step quotes.
 const STATEMENT_MAX: usize = 160;
@@ -107,6 +108,19 @@ impl Run {
             (None, None) => return None,
         };
         (*due <= self.event_count()).then_some(causes)
+    }
+
+    /// The names of the rules that choose the steps of [`causes`](Run::causes).
+    #[doc(hidden)]
+    pub fn step_rules() -> impl Iterator<Item = &'static str> {
+        rules::RULES.iter().map(|(name, _)| *name)
+    }
+
+    /// From now on, chooses the steps without this one of the rules, to measure what it adds.
+    #[doc(hidden)]
+    pub fn leave_out_rule(&mut self, name: &'static str) {
+        self.left_out_rule = name;
+        self.causes.take();
     }
 
     /// Explains a failure at the cursor that none of the run's checks has found, such as a test's own
@@ -275,26 +289,23 @@ impl Run {
         let until_us = self.end_us().unwrap_or(self.length_us().max(2 * violation.time_us));
         let mut world = build::world_of(scenario, &self.protocol);
         world.set_end(build::final_judgement_us(&self.scenario, self.protocol.declaration));
-        let recurs = loop {
-            if let Some(other) = world.violations().iter().find(|it| it.check == violation.check) {
-                let has_same_keys = world.evidence(other).keys == self.evidence(violation).keys;
-                break if other.nodes == violation.nodes && has_same_keys {
-                    Need::Needless
-                } else {
-                    Need::Changes
-                };
-            }
-            if *steps == 0 || world.kernel.guest_work() > *work || world.is_overloaded() {
-                break Need::Untested;
-            }
-            if world.next_time().is_none_or(|next_us| next_us > until_us) {
-                break Need::Necessary;
-            }
-            world.step();
-            world.kernel.out.clear();
-            *steps -= 1;
-        };
+        let halt = world.play_until(until_us, |world| {
+            world.violations().iter().any(|it| it.check == violation.check)
+                || world.kernel.steps >= *steps
+                || world.kernel.guest_work() > *work
+        });
+        *steps = steps.saturating_sub(world.kernel.steps);
         *work = work.saturating_sub(world.kernel.guest_work());
-        recurs
+        match world.violations().iter().find(|it| it.check == violation.check) {
+            Some(other)
+                if other.nodes == violation.nodes
+                    && world.evidence(other).keys == self.evidence(violation).keys =>
+            {
+                Need::Needless
+            }
+            Some(_) => Need::Changes,
+            None if halt == Halt::Reached => Need::Necessary,
+            None => Need::Untested,
+        }
     }
 }

@@ -4,7 +4,7 @@ use super::REPLAY_STEPS_MAX;
 use crate::declare::Bug;
 use crate::language::Kind;
 use crate::run::Run;
-use crate::run::play::build;
+use crate::run::build;
 use crate::world::{EventId, TraceEventKind, World};
 
 /// Where a run parts from the same run without its bugs.

@@ -3,7 +3,8 @@
 
 use super::Failure;
 use super::messages::Operations;
-use crate::diagram::message_fields;
+use crate::diagram::{message_fields, payload_fields};
+use crate::machine::{OperationData, OperationKind, Text};
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::run::narration::Phrases;
@@ -30,7 +31,7 @@ struct Hop {
 
 /// A written value that a later read has got wrong.
 struct Wrong<'a> {
-    value: &'a str,
+    value: Text,
     /// The event at which its request reached a server, and that server.
     arrival: (EventId, NodeId),
     /// The server that answered the read, and its answer.
@@ -63,7 +64,7 @@ pub(super) fn steps(
         (!is_client(send.node) && !is_client(send.peer)).then_some(Hop { id, end, send })
     });
     let way = Way { run, phrases, hops: hops.collect(), wrong };
-    match has_word(way.wrong.answer, way.wrong.value) {
+    match has_word(way.wrong.answer, &way.wrong.value) {
         true => way.of_duplicate(),
         false => way.of_missing(operations),
     }
@@ -77,7 +78,7 @@ impl Way<'_> {
     fn carrying(&self, what: Kind) -> impl DoubleEndedIterator<Item = &Hop> {
         self.hops
             .iter()
-            .filter(move |it| it.end.what == what && carries(self.text(it), self.wrong.value))
+            .filter(move |it| it.end.what == what && carries(self.text(it), &self.wrong.value))
     }
 
     fn step(&self, hop: &Hop, value: &str, fate: &str) -> Step {
@@ -88,7 +89,7 @@ impl Way<'_> {
     fn is_absent_after(&self, since: EventId) -> bool {
         let mut later =
             self.hops.iter().filter(|it| it.id > since && it.send.peer == self.wrong.reader);
-        later.all(|it| certainly_lacks(self.text(it), self.wrong.value))
+        later.all(|it| certainly_lacks(self.text(it), &self.wrong.value))
     }
 
     /// The messages by which the value first came to a node, from the last one back.
@@ -104,11 +105,11 @@ impl Way<'_> {
     fn of_duplicate(&self) -> Vec<Step> {
         let arrivals = self.carrying(Kind::Receive).filter(|it| it.send.peer == self.wrong.reader);
         let fates = arrivals.zip(["arrives", "arrives again"]);
-        fates.map(|(hop, fate)| self.step(hop, self.wrong.value, fate)).collect()
+        fates.map(|(hop, fate)| self.step(hop, &self.wrong.value, fate)).collect()
     }
 
     fn of_missing(&self, operations: &Operations) -> Vec<Step> {
-        let Wrong { value, arrival, reader, answer, is_overwrite } = self.wrong;
+        let Wrong { ref value, arrival, reader, answer, is_overwrite } = self.wrong;
         let arrived =
             |path: &[&Hop]| Vec::from_iter(path.iter().map(|it| self.step(it, value, "arrives")));
         let (path, reader_name) = (self.path_to(reader), self.phrases.name(reader.0));
@@ -183,23 +184,23 @@ impl<'a> Wrong<'a> {
         let history = run.world().members.history();
         let (last, _, read) = operations.replies().max_by_key(|it| it.1)?;
         let answer = &history.get(last as usize)?.answer;
-        let request_of = |index: u32| history.get(index as usize).map_or("", |it| &it.request);
-        let is_read = request_of(last).starts_with("get ");
+        let data_of = |index: u32| run.world().members.operation_data(index as usize);
+        let is = |index: u32, kind| data_of(index).is_some_and(|it| it.kind == kind);
+        let is_read = is(last, OperationKind::Get);
         let writes = Vec::from_iter(operations.replies().filter(|it| it.0 != last));
         // Of several puts, the latest is the one that the read should have seen.
-        let is_put = |index: u32| request_of(index).starts_with("put ");
-        let latest_put =
-            writes.iter().filter(|it| is_put(it.0)).max_by_key(|it| it.1).map(|it| it.0);
+        let puts = writes.iter().filter(|it| is(it.0, OperationKind::Put));
+        let latest_put = puts.max_by_key(|it| it.1).map(|it| it.0);
         writes.into_iter().find_map(|(index, reply, _)| {
-            let request = request_of(index);
-            let (name, value) = (request.split(' ').next()?, request.rsplit(' ').next()?);
+            let OperationData { kind, key, mut values, .. } = data_of(index)?;
+            let (name, value) = (kind.name(), values.pop().or(key)?);
             // A counter's sum does not have the numbers that were added to it.
             let is_collection = name == "append" || answer.starts_with('[');
             // Only the harness puts a new value each time, and shows it in its messages.
             let is_overwrite = Some(index) == latest_put && is_read && run.text_of(reply).is_some();
-            let is_twice = name == "append" && occurrences(answer, value) > 1;
+            let is_twice = name == "append" && occurrences(answer, &value) > 1;
             let is_missing = (ADDING.contains(&name) && is_collection || is_overwrite)
-                && !has_word(answer, value);
+                && !has_word(answer, &value);
             let is_request =
                 |(_, it): &(EventId, TraceEvent)| it.what == Kind::Request && it.a == index;
             let since =
@@ -238,11 +239,8 @@ fn carries(text: &str, value: &str) -> bool {
 
 /// Only JSON shows all that it holds, and only if it has not been cut short.
 fn certainly_lacks(text: &str, value: &str) -> bool {
-    let is_id = |name: &str| ["msg_id", "in_reply_to"].contains(&name);
-    let lacks = |(name, own): &(String, &str)| {
-        is_id(name) || !has_word(name, value) && !has_word(own, value)
-    };
-    text.starts_with('{') && text.ends_with('}') && message_fields(text).iter().all(lacks)
+    let lacks = |(name, own): &(String, &str)| !has_word(name, value) && !has_word(own, value);
+    text.starts_with('{') && text.ends_with('}') && payload_fields(text).iter().all(lacks)
 }
 
 /// Appended pieces such as `3_` follow each other without a space.

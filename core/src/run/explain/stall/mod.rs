@@ -3,10 +3,17 @@
 
 mod nodes;
 
-use crate::diagram::Stall;
+use super::field_history::FieldHistory;
+use crate::diagram::{Stall, StallRow};
 use crate::run::Run;
+use crate::run::observe::describe::capitalised;
+use crate::run::observe::stall::obstacle;
+use alloc::collections::BTreeSet;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
 use core::ops::Range;
-use nodes::NodeHistories;
+use nodes::StalledNodes;
 
 impl Run {
     /// What was stuck at the first deadline that an `expect … within` line has missed, once the cursor
@@ -30,8 +37,15 @@ impl Run {
 
     /// The account of a stall that has lasted for this period, which has ended by the cursor.
     pub(super) fn stall_during(&self, period: Range<u64>) -> Stall {
-        let (mut stall, nodes) = (Stall::default(), NodeHistories::of(self, &period));
+        let history = FieldHistory::of(self, self.event_count(), (period.start, period.end));
+        let nodes = StalledNodes { history: &history, period: period.clone() };
+        let mut stall = Stall::default();
         stall.time_us = period.end;
+        let why = obstacle(&history.world, period.end).map(|clause| {
+            let sentence = format!("{}.", capitalised(&self.with_display_names(&clause)));
+            StallRow::new(String::new(), String::new(), sentence)
+        });
+        stall.push("Why there is no progress", Vec::from_iter(why));
         let transcript = self.unexplained_transcript();
         let heading = match nodes.has_changing_fields() {
             true => "Last change of each node, apart from fields that keep changing",
@@ -39,7 +53,18 @@ impl Run {
         };
         stall.push(heading, nodes.last_changes(self));
         stall.push("State at the deadline", nodes.states(self));
-        transcript.add_stuck_messages(&mut stall, period, &|id| nodes.has_changed(id));
+        let changes = history.servers.iter().flat_map(|it| &it.fields).flat_map(|it| &it.changes);
+        let changing_steps = BTreeSet::from_iter(changes.map(|it| it.step));
+        transcript.add_stuck_messages(&mut stall, period, &|id| changing_steps.contains(&id));
         stall
+    }
+
+    /// Whether a server's state has changed in this period, which has ended by the cursor. A counter,
+    /// such as one of ticks, is no part of that state.
+    #[doc(hidden)]
+    pub fn has_changed_state(&self, period: Range<u64>) -> bool {
+        let history = FieldHistory::of(self, self.event_count(), (period.start, period.end));
+        let mut latest = history.state_fields().filter_map(|(_, field)| field.changes.last());
+        latest.any(|it| it.time_us >= period.start)
     }
 }

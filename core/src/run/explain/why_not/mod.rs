@@ -5,7 +5,7 @@ use crate::declare::Family;
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::view::Status;
-use crate::world::{Held, Operation, Question, Reason, TraceEvent, TraceEventKind, WhyNot};
+use crate::world::{Held, Question, Reason, WhyNot};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -102,18 +102,6 @@ impl Run {
         let reasons: Vec<Reason> = reasons.collect();
         let question = "What is stuck in the network?".into();
         (!reasons.is_empty()).then_some(WhyNot { question, because: reasons })
-    }
-
-    /// Whether an operation's client is still waiting for it. A client that has restarted has
-    /// forgotten its earlier operations.
-    pub(in crate::run) fn is_awaited(&self, operation: &Operation) -> bool {
-        let earlier = self.trace.landmarks.among(0..self.first_event()).iter().map(|(_, it)| it);
-        let later = earlier.chain(self.events()).rev();
-        let mut later = later.take_while(|event| event.time_us > operation.invoked_us);
-        let boots = |event: &TraceEvent| {
-            (event.what, event.node) == (TraceEventKind::Boot, operation.id.client)
-        };
-        operation.returned_us.is_none() && !operation.given_up && !later.any(boots)
     }
 
     /// What the protocol calls its leader, if it has one.

@@ -9,6 +9,7 @@ use crate::protocols::{FOLDERS, Folder};
 use crate::test_seeds::random_seeds;
 use crate::view::Status;
 use crate::world::{EventId, Reason};
+use crate::world::{TraceEvent, TraceEventKind};
 use alloc::vec;
 
 /// How many claims of each kind have been checked.

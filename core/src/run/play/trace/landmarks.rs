@@ -2,7 +2,7 @@
 //! ones that captions, the narration and the explanation of a violation refer to.
 
 use super::Window;
-use crate::run::measure::counts::{Path, critical_path};
+use crate::run::observe::critical_path::{Path, critical_path};
 use crate::world::{EventId, NONE, TraceEvent, TraceEventKind};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;

@@ -11,7 +11,7 @@ use crate::language::{Goal, Kind, Scenario};
 use crate::run::{ClaimStatus, Conclusion, Run};
 use alloc::format;
 use alloc::string::{String, ToString};
-use happens_before_sim::design::{Design, PartKind, Setting};
+use happens_before_sim::design::{Design, Nature, PartKind, Setting};
 
 /// The page plays all seeds at once, when the reader's run ends.
 const SEEDS_MAX: u64 = 10;
@@ -102,16 +102,8 @@ fn is_design_decision(change: &Change, original: &Design) -> bool {
 
 /// Whether the reader may choose a setting. A new part and a call have no `kind`.
 fn is_free(setting: Setting, kind: Option<PartKind>) -> bool {
-    use Setting::*;
-    match setting {
-        _ if kind == Some(PartKind::ThirdParty) => setting == Idempotency,
-        Instances | Shards | Replicas | Copies | Idempotency | MaxInstances | TargetUtilisation
-        | ScaleInAfter => true,
-        QueueLimit | Connections | Order | ShedAfter | RateLimit | Burst => true,
-        Eviction | Ttl | Leases | StaleWhileRevalidate | StaleIfError => true,
-        Replication | Failover | FailoverAfter | Durable | RedeliverAfter | MaxDeliveries => true,
-        // A request would succeed without the call's work.
-        Required => false,
-        _ => setting.is_of_calls(),
+    match kind {
+        Some(PartKind::ThirdParty) => setting == Setting::Idempotency,
+        _ => matches!(setting.nature(), Nature::Machines | Nature::Policy),
     }
 }

@@ -9,6 +9,7 @@ use crate::common::pictures::text::counted;
 use crate::kit::*;
 use crate::language::Spread;
 use crate::view::Status;
+use crate::world::OpenFault;
 use alloc::format;
 
 /// The peers that are present and lack a piece.
@@ -103,13 +104,10 @@ impl Watchdog {
 /// The longest that a message and a sync can take, or `None` during a fault that removes the bound.
 fn longest_delay_us(kernel: &Kernel) -> Option<u64> {
     let links = &kernel.links;
-    let has_faulty_node = kernel.nodes.iter().filter(|it| it.status != Status::Down).any(|it| {
-        it.status == Status::Paused
-            || it.slow.0 > 0
-            || it.clock.ppm().abs() > 10_000
-            || !it.disk.faults.is_empty()
-    });
-    if has_faulty_node || links.has_cuts() || !links.clogs.is_empty() {
+    let drifts =
+        |it: &crate::world::Node| it.status != Status::Down && it.clock.ppm().abs() > 10_000;
+    let is_hindered = kernel.open_faults().any(|it| !matches!(it, OpenFault::Down(_)));
+    if is_hindered || kernel.nodes.iter().any(drifts) {
         return None;
     }
     let own = links.overrides().map(|((from, to), _)| links.settings_of(NodeId(from), NodeId(to)));

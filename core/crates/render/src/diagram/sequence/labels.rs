@@ -6,16 +6,15 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
-use happens_before_sim::diagram::{message_fields, message_type};
+use happens_before_sim::diagram::{collection_items, message_type, payload_fields};
 use happens_before_sim::language::shorten;
 
 /// The most characters of a label, and of one value in it.
 const LABEL_MAX: usize = 64;
 const VALUE_MAX: usize = 20;
 const FIELDS_MAX: usize = 5;
-/// These match a reply to its request, or are a library's own bookkeeping.
-const ENVELOPE: [&str; 5] =
-    ["msg_id", "in_reply_to", "cached_size", "unknown_fields", "special_fields"];
+/// These are a library's own bookkeeping.
+const BOOKKEEPING: [&str; 3] = ["cached_size", "unknown_fields", "special_fields"];
 /// A number in a field whose name has one of these words may stand for a node.
 const ADDRESSES: [&str; 16] = [
     "from",
@@ -86,9 +85,9 @@ pub(super) fn labels(messages: &[Envelope]) -> Vec<String> {
 /// Protobuf repeats a field for each item of a list. Only the first is kept.
 fn fields_of(text: &str) -> Vec<(String, &str)> {
     let mut fields: Vec<(String, &str)> = Vec::new();
-    for (path, value) in message_fields(text).into_iter().take(200) {
+    for (path, value) in payload_fields(text).into_iter().take(200) {
         let is_known = fields.iter().any(|it| it.0 == path);
-        if !is_known && !path.split('.').any(|it| ENVELOPE.contains(&it)) {
+        if !is_known && !path.split('.').any(|it| BOOKKEEPING.contains(&it)) {
             fields.push((path, value));
         }
     }
@@ -168,14 +167,12 @@ fn short(value: &str) -> Option<String> {
     if bare.chars().count() <= VALUE_MAX {
         return Some(bare.replace(", ", ","));
     }
-    let items = format!("({})", value.strip_circumfix('[', ']')?);
-    let fields = message_fields(&items);
-    let last = fields.last()?.0.split('.').next()?.parse::<usize>().ok();
-    Some(match last {
-        None | Some(0) => "[1 item]".into(),
+    value.strip_circumfix('[', ']')?;
+    Some(match collection_items(value).len() {
+        1 => "[1 item]".into(),
         // The middle of a very long message is not kept.
-        Some(last) if value.contains('…') => format!("[{last}+ items]"),
-        Some(last) => format!("[{} items]", last + 1),
+        count if value.contains('…') => format!("[{}+ items]", count - 1),
+        count => format!("[{count} items]"),
     })
 }
 

@@ -11,7 +11,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
-use happens_before_sim::diagram::{Causes, Stall, instant_text, message_type};
+use happens_before_sim::diagram::{Causes, Stall, instant_text, message_type, payload_fields};
 
 /// A transcript has no more than this many of a run's latest events.
 const EVENTS_MAX: u32 = 200_000;
@@ -416,7 +416,7 @@ impl Reader<'_> {
         let is_repeat = !text.is_empty()
             && usize::from(from.max(to)) < self.transcript.clients_from
             && (self.latest.insert((from, to, label.clone()), index))
-                .is_some_and(|it| content(&self.transcript.messages[it].text).eq(content(text)));
+                .is_some_and(|it| says_the_same(&self.transcript.messages[it].text, text));
         let is_pulse = kind.is_some_and(|it| it.sign == Symbol::Pulse);
         self.transcript.messages.push(Message {
             from,
@@ -497,8 +497,10 @@ impl Reader<'_> {
     }
 }
 
-/// The pieces of a message's text, without the numbers by which replies are matched to requests.
-fn content(text: &str) -> impl Iterator<Item = &str> {
-    text.split([',', '{', '}'])
-        .filter(|it| !it.contains("\"msg_id\"") && !it.contains("\"in_reply_to\""))
+fn says_the_same(one: &str, other: &str) -> bool {
+    if one == other {
+        return true;
+    }
+    let fields = payload_fields(one);
+    !fields.is_empty() && fields == payload_fields(other)
 }

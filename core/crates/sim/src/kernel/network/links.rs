@@ -200,6 +200,11 @@ impl Links {
             && self.find(&self.kind_cuts, |it| it.cmp(&(from.0, to.0, kind))).is_err()
     }
 
+    /// Whether any link is cut or clogged.
+    pub fn is_broken(&self) -> bool {
+        self.has_cuts() || !self.clogs.is_empty()
+    }
+
     /// Whether any link is cut, wholly or in part, or there is a partition.
     #[doc(hidden)]
     pub fn has_cuts(&self) -> bool {

@@ -31,6 +31,10 @@ impl<P: Protocol> Pictures for Processes<P> {
         Some(self.process(node)?.cells(count))
     }
 
+    fn note_while_down(&self, node: NodeId) -> Option<&'static str> {
+        P::note_while_down(&self.checker, node)
+    }
+
     fn cells_on_disk(&self, kernel: &Kernel, node: NodeId, count: usize) -> Cells {
         if let Some(cells) = P::cells_while_down(&self.checker, node, count) {
             return cells;

@@ -1,11 +1,11 @@
 //! Decides which of a scenario's captions are shown, and when.
 
-use super::caption_pins::{Checksums, Validity};
+use super::validity::{Checksums, Validity};
 use crate::declare::Declaration;
 use crate::language::{Action, CAPTIONS_MAX, Caption, Kind, PictureNote, Runs, Scenario};
 use crate::process::NodeId;
 use crate::run::Run;
-use crate::run::play::event_fields::{fill_placeholders, raised_of};
+use crate::run::observe::event_fields::{fill_placeholders, raised_of};
 use crate::world::{Raised, TraceEvent, TraceEventKind, World, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

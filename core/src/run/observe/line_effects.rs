@@ -1,68 +1,13 @@
 //! Tracks what each line of the scenario did: when it was executed, which nodes it affected, or why
 //! it had no effect.
 
-use super::trace_index::TraceIndex;
 use crate::language::{Action, Kind, Scenario};
 use crate::process::NodeId;
 use crate::run::Run;
-use crate::run::judge::effects::Played;
-use crate::run::narration::caption_pins::Validity;
 use crate::world::{LineClass, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
-
-/// The state of a scenario line at the cursor.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "lowercase"))]
-#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
-pub enum LineState {
-    /// It configures the run, or is blank or a comment.
-    Header,
-    /// It has been executed.
-    Played,
-    /// Its time has not come yet.
-    Ahead,
-    /// It had no effect, or does not do what it says.
-    Skipped,
-    /// It is waiting for an event, or applies throughout the run, as `expect` and `chaos` do.
-    Standing,
-}
-
-/// What a player shows beside a line of the scenario.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
-#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
-pub struct LineView {
-    /// The line's state.
-    pub state: LineState,
-    /// Its time, or when it first fired, in virtual µs.
-    pub at: Option<u64>,
-    /// The nodes that it affected, such as "n3" for `crash leader`.
-    pub resolved: String,
-    /// Why it was skipped.
-    pub reason: String,
-    /// Whether the expectation or check that it names is violated.
-    pub violated: bool,
-    /// What its fault models in the real world. Empty if the line is not a fault.
-    pub models: &'static str,
-    /// Why the fault is outside the protocol's fault model. Empty if the protocol tolerates it. A
-    /// `chaos` line has this, and a time, once it has injected such a fault.
-    pub beyond: &'static str,
-}
-
-/// A line that has taken the run outside its protocol's fault model.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
-#[non_exhaustive]
-pub struct Departure {
-    /// The line's number, counted from 1.
-    pub line: u32,
-    /// When its fault began, in virtual µs.
-    pub time_us: u64,
-    /// Why the protocol does not tolerate that fault, in one sentence.
-    pub because: &'static str,
-}
 
 /// An action, such as a fault, as a mark on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,138 +42,26 @@ impl Run {
         self.index.lines.applied_actions(self.world.kernel.events, &self.world, &self.names)
     }
 
-    /// The lines whose faults have left the protocol's fault model up to the cursor, earliest first.
-    pub fn departures(&self) -> Vec<Departure> {
-        let departure = |(line, view): (u32, LineView)| {
-            let time_us = match view.state {
-                LineState::Header => 0,
-                LineState::Played | LineState::Standing => view.at?,
-                LineState::Ahead | LineState::Skipped => return None,
-            };
-            (!view.beyond.is_empty()).then_some(Departure { line, time_us, because: view.beyond })
-        };
-        let mut departures: Vec<_> = (1..).zip(self.line_views()).filter_map(departure).collect();
-        departures.order_by_key(|it| (it.time_us, it.line));
-        departures
-    }
-
-    /// The state of each line of the scenario at the cursor.
-    pub fn lines(&self) -> Vec<LineView> {
-        let mut lines = self.line_views();
-        for verdict in self.verdicts() {
-            if verdict.status == crate::run::VerdictStatus::Violated && verdict.line > 0 {
-                lines[verdict.line as usize - 1].violated = true;
-            }
-        }
-        let ignored = Played::of(self).ignored_commands();
-        let mistakes = self.mistakes().into_iter().map(|it| (it.line, it.reason().to_string()));
-        for (line, reason) in self.warnings().into_iter().chain(ignored).chain(mistakes) {
-            let view = &mut lines[line as usize - 1];
-            (view.state, view.reason) = (LineState::Skipped, reason);
-        }
-        lines
-    }
-
     /// The actions to mark on a timeline, in order of time: all that have a fixed time, and those
     /// of `when` lines that have fired by the head.
     pub fn flags(&self) -> Vec<FlagView> {
         self.index.lines.flags(&self.scenario, self.now_us, &self.world)
     }
-
-    /// The state of every line, according to the trace up to the cursor.
-    pub(in crate::run) fn line_views(&self) -> Vec<LineView> {
-        let Run { scenario, world, names, now_us, .. } = self;
-        let TraceIndex { captions, lines, .. } = &self.index;
-        let (events, now_us) = (world.kernel.events, *now_us);
-        let shown: Vec<u32> = captions.shown(events, now_us).iter().map(|beat| beat.line).collect();
-        let view = |(index, statement): (usize, &crate::language::Statement)| {
-            let line = index as u32 + 1;
-            let mut view = LineView {
-                state: LineState::Header,
-                at: None,
-                resolved: String::new(),
-                reason: String::new(),
-                violated: false,
-                models: "",
-                beyond: "",
-            };
-            if let Some(fault) = statement.kind.fault() {
-                view.models = fault.models;
-                view.beyond = match &statement.kind {
-                    Kind::At { time_us, action } => self.why_untolerated(action, Some(*time_us)),
-                    Kind::When { then, .. } => self.why_untolerated(then, None),
-                    _ => fault.why_untolerated(self.declaration(), scenario).unwrap_or_default(),
-                };
-            }
-            let execution = match rank_of(world, line) {
-                Some((class, rank)) => lines.first_execution(class, rank, events),
-                None => None,
-            };
-            match &statement.kind {
-                Kind::At { time_us, .. } => {
-                    view.at = Some(*time_us);
-                    view.state =
-                        if *time_us <= now_us { LineState::Played } else { LineState::Ahead };
-                }
-                Kind::When { .. } | Kind::Fate { .. } => {
-                    let played = execution.is_some() || shown.contains(&line);
-                    view.state = if played { LineState::Played } else { LineState::Standing };
-                    view.at = execution.map(|execution| execution.time_us);
-                }
-                Kind::Chaos(chaos) => {
-                    view.state = LineState::Standing;
-                    if chaos.beyond_model
-                        && let Some((at_us, why)) = lines.first_untolerated(line, self)
-                    {
-                        (view.at, view.beyond) = (Some(at_us), why);
-                    }
-                    return view;
-                }
-                Kind::Expect(_)
-                | Kind::Goal(_)
-                | Kind::Always(_)
-                | Kind::Never(_)
-                | Kind::End(_) => {
-                    view.state = LineState::Standing;
-                }
-                _ => {}
-            }
-            let other_run = match captions.validity(line) {
-                Some(Validity::OnlyBuggy) => Some("only with the bug"),
-                Some(Validity::OnlyFixed) => Some("after the fix"),
-                _ => None,
-            };
-            if let Some(reason) = other_run {
-                (view.state, view.at, view.reason) = (LineState::Skipped, None, reason.into());
-            }
-            if let Some(execution) = execution {
-                let resolved: Vec<&str> =
-                    execution.nodes.iter().map(|node| names[node.index()].as_str()).collect();
-                view.resolved = resolved.join(" ");
-                if let Some((why, node)) = execution.skip {
-                    view.state = LineState::Skipped;
-                    view.reason = skip_reason(why, node, names);
-                }
-            }
-            view
-        };
-        scenario.statements.iter().enumerate().map(view).collect()
-    }
 }
 
 /// One execution of a scenario line.
 #[derive(Clone, Debug)]
-struct Execution {
+pub(in crate::run) struct Execution {
     /// The line's `LineClass`.
     class: u8,
     /// Its index among the plan's lines of that class.
     rank: u32,
     event: u32,
-    time_us: u64,
+    pub time_us: u64,
     /// The nodes that it affected.
-    nodes: Vec<NodeId>,
+    pub nodes: Vec<NodeId>,
     /// If it had no effect: the `Skip` reason, and the node concerned.
-    skip: Option<(u32, NodeId)>,
+    pub skip: Option<(u32, NodeId)>,
 }
 
 /// Every execution of a scenario line up to the head, in order.
@@ -282,7 +115,11 @@ impl LineEffects {
     }
 
     /// When a `chaos` line first injected a fault outside the fault model, and why it is outside.
-    fn first_untolerated(&self, line: u32, run: &Run) -> Option<(u64, &'static str)> {
+    pub(in crate::run) fn first_untolerated(
+        &self,
+        line: u32,
+        run: &Run,
+    ) -> Option<(u64, &'static str)> {
         let applied = self.executions.iter().take_while(|it| it.event < run.world.kernel.events);
         applied.filter(|it| it.class == LineClass::At as u8 && it.skip.is_none()).find_map(|it| {
             let drawn = run.world.plan().at.get(it.rank as usize).filter(|at| at.line == line)?;
@@ -291,7 +128,12 @@ impl LineEffects {
         })
     }
 
-    fn first_execution(&self, class: LineClass, rank: u32, events: u32) -> Option<&Execution> {
+    pub(in crate::run) fn first_execution(
+        &self,
+        class: LineClass,
+        rank: u32,
+        events: u32,
+    ) -> Option<&Execution> {
         let is_it = |execution: &&Execution| {
             execution.class == class as u8 && execution.rank == rank && execution.event < events
         };
@@ -299,8 +141,8 @@ impl LineEffects {
     }
 
     /// The lines that have had no effect by `until_us`, each with the reason.
-    pub fn missed(&self, played: &Played, until_us: u64) -> Vec<(u32, String)> {
-        let (kernel, plan) = (&played.world.kernel, played.world.plan());
+    pub fn missed(&self, world: &World, until_us: u64) -> Vec<(u32, String)> {
+        let (kernel, plan) = (&world.kernel, world.plan());
         let line = |class: u8, rank: u32| {
             let rank = rank as usize;
             match class {
@@ -325,6 +167,18 @@ impl LineEffects {
         let waiting = waiting.map(|(_, when)| (when.line, "its event never happens"));
         let idle = unused.chain(late).chain(waiting).map(|(line, why)| (line, why.to_string()));
         skipped.chain(idle).collect()
+    }
+
+    /// The lines whose faults have found nothing to strike, such as `crash leader` without a leader,
+    /// each with the reason. A node that is down already has been struck.
+    pub fn without_target(&self, world: &World) -> Vec<(u32, String)> {
+        let is_absent = |it: &Execution| {
+            it.skip
+                .is_some_and(|(why, _)| why == Skip::Nobody as u32 || why == Skip::NoMessage as u32)
+        };
+        let mut executions = self.executions.clone();
+        executions.iter_mut().filter(|it| !is_absent(it)).for_each(|it| it.skip = None);
+        LineEffects { executions }.missed(world, u64::MAX)
     }
 
     /// The actions applied within the first `events` events, in order.

@@ -1,11 +1,11 @@
 //! Finds the `# words:` and `# hide:` comments that match nothing anywhere in a run.
 
-use super::presentation::title_of;
-use super::texts::texts_of;
 use crate::diagram::Diagram;
 use crate::picture::Outlook;
 use crate::run::Run;
-use crate::run::narration::wording::Wording;
+use crate::run::draw::presentation::title_of;
+use crate::run::draw::texts::texts_of;
+use crate::run::notes::wording::Wording;
 use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;

@@ -134,7 +134,7 @@ impl Judge {
     }
 
     /// How many of the events that the goal on this line counts have happened by `now_us`.
-    pub(super) fn events_counted(&self, line: u32, now_us: u64) -> u32 {
+    pub(in crate::run) fn events_counted(&self, line: u32, now_us: u64) -> u32 {
         let item = self.items.iter().find(|item| item.line == line);
         item.map_or_default(|item| item.windows.partition_point(|at_us| *at_us <= now_us) as u32)
     }

@@ -3,7 +3,6 @@
 use crate::declare::Declaration;
 use crate::language::{Action, Shift, Span};
 use crate::process::NodeId;
-use crate::run::Run;
 use crate::world::{DISK_WORDS, NO_NODE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
@@ -11,26 +10,6 @@ use alloc::string::String;
 /// Formats a time as seconds with three decimals, such as "1.318 s".
 pub fn seconds(time_us: u64) -> String {
     format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
-}
-
-/// Describes the event with this ID in one line, such as "n1 sends append #4 to n2 (term 1)".
-///
-/// # Panics
-/// If the run has no such event.
-pub fn words_of(run: &Run, event: u32) -> String {
-    let it = &run.event(event).expect("the run has this event");
-    with_text(it, run.names(), run.declaration(), run.text_of(event).unwrap_or(""))
-}
-
-#[doc(hidden)]
-impl Run {
-    /// The body of the message that an event sends, receives or loses, or the lines that it logs.
-    /// Only guest nodes and the harness's recordings have these, and only up to the cursor. Long texts are cut short.
-    pub fn text_of(&self, event: u32) -> Option<&str> {
-        let it = self.event(event)?;
-        let is_arrival = matches!(it.what, TraceEventKind::Receive | TraceEventKind::Lost);
-        self.world.members.text_of(if is_arrival { it.cause } else { event })
-    }
 }
 
 /// Describes an event, followed by its message body or log text, which may be empty.
@@ -48,7 +27,7 @@ pub(crate) fn with_text(
     }
 }
 
-/// Like [`words_of`], for an event of any trace.
+/// Like [`words_of`](crate::run::words_of), for an event of any trace.
 pub fn words(event: &TraceEvent, names: &[String], declaration: &Declaration) -> String {
     let name = |node: NodeId| names.get(node.index()).map_or("the network", String::as_str);
     let (node, peer) = (name(event.node), name(event.peer));
@@ -145,4 +124,14 @@ pub(crate) fn sentence(event: &TraceEvent, names: &[String], declaration: &Decla
         Kind::Told => format!("{node} receives a command."),
         _ => format!("{}.", words(event, names, declaration)),
     }
+}
+
+/// The text with a capital, unless its first word is a name such as "n1".
+pub(in crate::run) fn capitalised(text: &str) -> String {
+    let mut text = String::from(text);
+    let is_name = text.split(' ').next().is_some_and(|word| word.contains(char::is_numeric));
+    if let Some(first) = text.get_mut(..1).filter(|_| !is_name) {
+        first.make_ascii_uppercase();
+    }
+    text
 }

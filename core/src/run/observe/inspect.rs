@@ -59,3 +59,18 @@ fn time_of_day(wall_us: u64) -> String {
         rest_us / 1_000 % 1_000
     )
 }
+
+impl Run {
+    /// Whether a leader is connected, in both directions, to enough running servers to commit.
+    pub(in crate::run) fn reaches_quorum(&self, id: NodeId) -> bool {
+        let kernel = &self.world.kernel;
+        let reached = (0..kernel.servers).map(NodeId).filter(|&peer| {
+            peer == id
+                || (kernel.node(peer).ready()
+                    && kernel.links.connected(id, peer)
+                    && kernel.links.connected(peer, id))
+        });
+        let reached: Vec<NodeId> = reached.collect();
+        self.world.members.can_commit(id, kernel.servers, &reached)
+    }
+}

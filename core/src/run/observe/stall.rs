@@ -1,5 +1,5 @@
-//! Explains why an `expect progress` line failed, from the states of the servers in the core (the
-//! group that should make progress) and from the clients that are waiting.
+//! Says why a world makes no progress. A missed `expect progress`, the account of any other missed
+//! deadline, and the last paragraph of a run all take their reason from here.
 
 use crate::declare::Family;
 use crate::measure::{Measure, Meter};
@@ -10,8 +10,19 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// The reason for the lack of progress, in one sentence.
-pub fn explain(world: &World) -> String {
+/// What keeps the protocol from making progress, as a clause, if it knows of something.
+pub fn obstacle(world: &World, now_us: u64) -> Option<String> {
+    world.members.situation(world, now_us).filter(|it| it.is_stuck).map(|it| it.summary)
+}
+
+/// The reason for the lack of progress, as a clause.
+pub fn reason(world: &World, now_us: u64) -> String {
+    obstacle(world, now_us).unwrap_or_else(|| of_states(world))
+}
+
+/// What the states of the servers in the core and the waiting clients show. The core is the group
+/// that should make progress.
+fn of_states(world: &World) -> String {
     let kernel = &world.kernel;
     let name = |id: NodeId| kernel.name_of(id);
     let servers = || (0..kernel.servers).map(NodeId);
@@ -93,7 +104,7 @@ mod tests {
     use crate::run::Run;
 
     fn explained(scenario: &str) -> String {
-        explain(Run::new(scenario).expect("a valid scenario").world())
+        of_states(Run::new(scenario).expect("a valid scenario").world())
     }
 
     #[test]

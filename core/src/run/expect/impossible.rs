@@ -6,7 +6,7 @@ use super::properties::{field_text, threshold};
 use crate::declare::Family;
 use crate::language::{Action, FieldValue, Kind, NodeName, Property, Scenario, Total, listed};
 use crate::measure::Measure;
-use crate::run::explain::inspect::STATUS_WORDS;
+use crate::run::observe::inspect::STATUS_WORDS;
 use crate::world::World;
 use alloc::format;
 use alloc::string::{String, ToString};

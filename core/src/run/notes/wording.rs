@@ -1,6 +1,6 @@
 //! Applies a scenario's `# words:` comments, such as `# words: "add {}" "pay ${}"`, to finished text.
 
-use super::names::capitalised;
+use crate::run::observe::describe::capitalised;
 use alloc::string::String;
 use alloc::vec::Vec;
 

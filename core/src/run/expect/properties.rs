@@ -4,7 +4,7 @@ use crate::check::Judgement;
 use crate::declare::Family;
 use crate::language::{FieldValue, NodeName, Property, Span, Total, check_index, listed, shorten};
 use crate::process::NodeId;
-use crate::run::explain::inspect::status_word;
+use crate::run::observe::inspect::status_word;
 use crate::view::Status;
 use crate::world::World;
 use alloc::string::{String, ToString};
