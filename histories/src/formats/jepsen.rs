@@ -71,6 +71,10 @@ pub fn read(
             Unit::Line => Unreadable::new(place.line, what),
             Unit::Record => Unreadable::new(place.line, format!("{place}: {what}")),
         };
+        // A harness's marker, such as `{"type":"info","phase":"load"}`, belongs to no operation.
+        if draft.kind == Ok(Kind::Info) && draft.process.is_none() && draft.function.is_none() {
+            continue;
+        }
         let has_value = draft.value.is_some();
         let entry = entry(draft, place, in_seconds, &mut processes).map_err(wrong)?;
         if let Entry::Event(event) = &entry {

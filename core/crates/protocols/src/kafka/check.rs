@@ -301,8 +301,8 @@ impl Invariants {
     }
 
     /// When a broker's high-water mark passes a record, no different record has been committed at
-    /// its index. If the broker leads and `flush` is on, every replica that it waits for has the
-    /// record on disk.
+    /// its index. If the broker leads and `flush` is on, every in-sync replica has the record
+    /// on disk.
     fn check_committed(
         &mut self,
         node: NodeId,
@@ -332,7 +332,9 @@ impl Invariants {
             let known = self.brokers.get(who.index());
             known.is_some_and(|known| known.log.is_durable(index, hash, who, kernel))
         };
-        if let Some(without) = broker.required_replicas().iter().find(|who| !stored(*who)) {
+        // The controller may elect any replica that it believes to be in sync.
+        let in_sync = broker.required_replicas().or(broker.partition.isr);
+        if let Some(without) = in_sync.iter().find(|who| !stored(*who)) {
             let statement = format!(
                 "{} committed record {index}, which is not on {}'s disk.",
                 server_name(node),

@@ -145,8 +145,8 @@ mod tests {
             (include_str!("tests/bugs/one-epoch-lookup.hb"), "n2 was not in sync"),
             (include_str!("tests/bugs/shrink-unconfirmed.hb"), "n3 was elected without"),
         ] {
-            let why = &explanations(scenario)[0];
-            assert!(why.contains(reason), "{why}");
+            let all = explanations(scenario);
+            assert!(all.iter().any(|it| it.contains(reason)), "{all:?}");
         }
     }
 

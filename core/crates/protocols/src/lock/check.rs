@@ -41,6 +41,13 @@ impl Grants {
         self.in_order.last().map_or(Token::NONE, |(token, _)| *token)
     }
 
+    /// The client that got a token first.
+    fn recipient(&self, token: Token) -> Option<NodeId> {
+        let in_order = self.in_order.get(self.in_order.partition_point(|(it, _)| *it < token));
+        let in_order = in_order.filter(|(it, _)| *it == token).map(|(_, holder)| holder);
+        in_order.or(self.late.get(&token)).map(|(client, _)| *client)
+    }
+
     /// Records a grant, and returns the first recipient of its token.
     fn insert(&mut self, token: Token, holder: (NodeId, Turn)) -> (NodeId, Turn) {
         match self.in_order.get(self.in_order.partition_point(|(known, _)| *known < token)) {
@@ -63,6 +70,9 @@ pub struct Invariants {
     /// The grants so far, by lock name.
     grants: LiteMap<Text, Grants>,
     store: Watch,
+    /// By file, the newest holder that has read it without storage being able to tell it from older
+    /// ones. `store` knows only the tokens that storage has recorded.
+    unfenced_reads: LiteMap<Text, (Token, NodeId)>,
     synced: Synced,
     /// Violations found when storage crashed, which are reported at the next step.
     lost: Deferred,
@@ -91,6 +101,7 @@ impl Checker<Node> for Invariants {
             clients: LiteMap::new(),
             grants: LiteMap::new(),
             store: Watch::default(),
+            unfenced_reads: LiteMap::new(),
             synced: Synced::default(),
             lost: Deferred::default(),
             examined: Examined::default(),
@@ -322,6 +333,36 @@ impl Invariants {
         })
     }
 
+    fn note_read(&mut self, reader: NodeId, storage: &files::Storage) {
+        for (file, token) in &storage.fetched {
+            let first = self.grants.get(file).and_then(|it| it.recipient(*token));
+            let is_unfenced =
+                *token > storage.highest(file) || first.is_some_and(|it| it != reader);
+            if is_unfenced && self.unfenced_reads.get(file).is_none_or(|(known, _)| known <= token)
+            {
+                self.unfenced_reads.insert(file.clone(), (*token, reader));
+            }
+        }
+    }
+
+    /// Finds a write by a former holder of a file that the next holder has already read.
+    fn overtaken_write(&self, record: &files::Record, store: NodeId) -> Option<Finding> {
+        let files::Record::Written(id, writes) = record else { return None };
+        writes.iter().find_map(|write| {
+            let &(token, reader) = self.unfenced_reads.get(&write.file)?;
+            let had_it_first =
+                id.client != reader && self.grants.get(&write.file)?.recipient(token) == Some(id.client);
+            (write.token < token || write.token == token && had_it_first).then(|| {
+                let statement = format!(
+                    "Storage accepts a write with token {} after {} has read “{}” with token {token}.",
+ write.token, self.client_names.of(reader), write.file
+);
+                let hold = Event::Hold.cited().at(reader).index(token.0);
+                violation(Found::Older(statement), store).cite(hold)
+            })
+        })
+    }
+
     fn check_store(
         &mut self,
         node: NodeId,
@@ -329,12 +370,13 @@ impl Invariants {
         fresh: &[EffectOf<Node>],
         found: &mut Findings,
     ) {
-        let mut report = |what| found.push(violation(what, node));
         for effect in fresh {
+            let mut report = |what| found.push(violation(what, node));
             match effect {
                 Effect::Write(Record::File(record)) => {
                     self.store.written(record, &mut report);
                     self.stale_lie(record).into_iter().for_each(&mut report);
+                    found.extend(self.overtaken_write(record, node));
                 }
                 Effect::Mark(mark) => {
                     let is_write = mark.event == Event::Write.index();
@@ -351,6 +393,11 @@ impl Invariants {
                     message: Message::Stored(files::Told::Refused { reason: Refusal::Unsigned, .. }),
                     ..
                 } => {}
+                Effect::Send {
+                    message: Message::Stored(files::Told::Fetched { id, .. }), ..
+                } => {
+                    self.note_read(id.client, storage);
+                }
                 Effect::Send { message: Message::Stored(told), .. } => {
                     let names: Vec<Text> = storage.files().map(|(name, _)| name.clone()).collect();
                     self.store.told(&names, told, &mut report);
@@ -358,7 +405,7 @@ impl Invariants {
                 _ => {}
             }
         }
-        self.store.seen(storage, &mut report);
+        self.store.seen(storage, &mut |what| found.push(violation(what, node)));
     }
 }
 

@@ -1,6 +1,6 @@
 //! Explains the cause of a lock service violation from the trace.
 
-use super::declare::{Event, Invariant};
+use super::declare::{Event, Invariant, Kind};
 use crate::common::explain::evidence::{PriorEvents, since, time};
 use crate::kit::*;
 use alloc::format;
@@ -19,9 +19,10 @@ pub(super) fn explain(
     match Invariant::at(violation.check)? {
         Invariant::OneHolder => two_holders(before, violation),
         Invariant::Unique | Invariant::Monotonic => repeated_token(before, node),
-        Invariant::Fenced | Invariant::NoLostUpdate => {
-            before.stale_write(is(Event::Work), is(Event::Write))
+        Invariant::Fenced => {
+            before.stale_write(is(Event::Work), is(Event::Write)).or_else(|| expired_writer(before))
         }
+        Invariant::NoLostUpdate => before.stale_write(is(Event::Work), is(Event::Write)),
         Invariant::Highest => forgotten_token(before, node),
         Invariant::Newest => rejected_holder(before),
         Invariant::RealDeadlock => phantom_deadlock(before),
@@ -32,14 +33,45 @@ pub(super) fn explain(
 
 fn two_holders(before: PriorEvents, violation: &Violation) -> Option<Cause> {
     before.two_holders(violation, is(Event::Hold), grant, |event, holder| {
-        let verb = match Event::of(event).filter(|_| event.peer == holder)? {
-            Event::Expire => "expired",
-            Event::Release => "released",
+        let (leader, name) = (before.name(event.node), before.name(holder));
+        Some(match Event::of(event).filter(|_| event.peer == holder)? {
+            Event::Expire => format!("{leader} expired {name}'s lease at {}.", time(event)),
+            Event::Release => match release_behind(before, event).filter(|it| it.peer != holder) {
+                Some(release) => format!(
+                    "{leader} received a late release from {} at {}, and freed {name}'s lock.",
+                    before.name(release.peer),
+                    time(release)
+                ),
+                None => format!("{leader} released {name}'s lease at {}.", time(event)),
+            },
             _ => return None,
-        };
-        let (leader, holder) = (before.name(event.node), before.name(holder));
-        Some(format!("{leader} {verb} {holder}'s lease at {}.", time(event)))
+        })
     })
+}
+
+/// The arrival of the request on which a leader has freed a lock. It answers that client at once.
+fn release_behind<'a>(before: PriorEvents<'a>, freed: &TraceEvent) -> Option<&'a TraceEvent> {
+    let is_message = |it: &TraceEvent, what, kind: Kind| {
+        (it.what, it.sub, it.node) == (what, kind.index_after_raft(), freed.node)
+    };
+    let (position, _) = before.locate(|it| it == freed)?;
+    let mut later = before.events[position..].iter();
+    let reply = later.find(|it| is_message(it, TraceEventKind::Send, Kind::Released))?;
+    let is_request = |it: &TraceEvent| is_message(it, TraceEventKind::Receive, Kind::Release);
+    before.until(position).last(|it| is_request(it) && it.peer == reply.peer)
+}
+
+/// When the service ended the lease of the client whose write storage has just accepted.
+fn expired_writer(before: PriorEvents) -> Option<Cause> {
+    let write = before.last(is(Event::Write))?;
+    let expiry = before.last(|it| is(Event::Expire)(it) && it.peer == write.peer)?;
+    let sentence = format!(
+        "The lease of {} ran out at {}. Storage must note the token of a read too, and reject \
+         every lower one from then on.",
+        before.name(write.peer),
+        time(expiry)
+    );
+    Some(since(expiry, sentence))
 }
 
 /// Describes when the service granted the lock that a client has just received.

@@ -1,8 +1,24 @@
 //! The answers to "Why?": the event that led to a violation, and the rule behind it.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only, time};
 use crate::kit::*;
+use alloc::format;
+
+/// The later of the two deliveries that were processed. Others may still be under way.
+fn repeated_delivery<'a>(prior: PriorEvents<'a>, violation: &Violation) -> Option<&'a TraceEvent> {
+    let is = |it: &TraceEvent, kinds: &[Event]| {
+        Event::of(it).is_some_and(|kind| kinds.contains(&kind))
+            && u64::from(it.b) == violation.index
+    };
+    let (second, earlier) = prior.split(|it| is(it, &[Event::Done]))?;
+    let first = earlier.split(|it| is(it, &[Event::Done]) && it.a == second.a);
+    let deliveries = first.into_iter().chain([(second, earlier)]).filter_map(|(done, before)| {
+        let (_, before) = before.split(|it| is(it, &[Event::Work]) && it.node == done.node)?;
+        before.last(|it| is(it, &[Event::Redeliver]) && it.peer == done.node)
+    });
+    deliveries.max_by_key(|it| it.time_us)
+}
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let prior = PriorEvents::new(violation, trace, names);
@@ -28,11 +44,18 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             };
             cause(last_seen.map(|event| prior.fact(event, did)), rule)
         }
-        Some(Invariant::NotRepeated) => because(
-            Event::Redeliver,
-            "redelivered it",
-            "Without an acknowledgement, the broker cannot know that the work was done.",
-        ),
+        Some(Invariant::NotRepeated) => {
+            let rule = "Without an acknowledgement, the broker cannot know that the work was done.";
+            let Some(delivery) = repeated_delivery(prior, violation) else { return rule_only(rule) };
+            let is_expiry = |it: &TraceEvent| {
+                Event::of(it) == Some(Event::Expire) && it.b == delivery.b && it.time_us <= delivery.time_us
+            };
+            let expiry = prior.last(is_expiry).map_or_default(|it| {
+                format!("The visibility timeout of {} had expired at {}. ", prior.name(it.peer), time(it))
+            });
+            let fact = prior.fact(delivery, &format!("redelivered it to {}", prior.name(delivery.peer)));
+            cause(Some(fact), &(expiry + rule))
+        }
         Some(Invariant::DeliveryLimit) => because(
             Event::Redeliver,
             "redelivered it",

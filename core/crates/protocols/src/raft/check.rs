@@ -392,6 +392,12 @@ impl<M: Replicated> Invariants<M> {
         }
     }
 
+    /// Whether this is a server that the latest committed configuration lacks.
+    pub(super) fn is_outside(&self, node: NodeId) -> bool {
+        let committed = self.committed.configuration_at(self.committed.entries.len() as u64 + 1);
+        node.index() < self.servers.len() && committed.is_some_and(|it| !it.has(node))
+    }
+
     /// While a server runs, its term and commit index never decrease, and its vote does not change
     /// within a term.
     fn check_monotonic(&self, node: NodeId, server: &super::Server<M>, found: &mut Findings) {

@@ -204,7 +204,7 @@ checks! {
         LeaderCompleteness = invariant("Committed entries survive", "Leader completeness"),
         StateMachineSafety = invariant("All servers apply the same commands", "State machine safety"),
         Durability = invariant("Acknowledged writes are on disk", "Durability"),
-        Monotonic = invariant("Terms and indexes never decrease", "Monotonic state"),
+        Monotonic = invariant("Running servers never lower a term or index", "Monotonic state"),
         Linearizable = CheckInfo::linearizable("Clients see one copy"),
     }
 }

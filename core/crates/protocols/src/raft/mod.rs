@@ -281,6 +281,10 @@ impl Protocol for Raft {
         config
     }
 
+    fn note_while_down(checker: &Self::Check, node: NodeId) -> Option<&'static str> {
+        checker.is_outside(node).then_some("outside")
+    }
+
     fn starting_log(terms: &[u64]) -> Vec<Record> {
         let last = terms.last().copied().unwrap_or(0);
         let entries = terms.iter().map(|&term| Record::Entry(Entry::empty(term).into()));

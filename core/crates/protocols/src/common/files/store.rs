@@ -176,6 +176,8 @@ pub struct Storage {
     place: u64,
     /// The latest writes, for display.
     shown: Vec<(Token, Text)>,
+    /// The files and tokens of the latest fetch that it has answered, for the checker.
+    pub(crate) fetched: Vec<(Text, Token)>,
 }
 
 /// How many writes are kept for display.
@@ -195,6 +197,7 @@ impl Storage {
             sessions: LiteMap::new(),
             place: 0,
             shown: Vec::new(),
+            fetched: Vec::new(),
         };
         let mut order = Vec::new();
         for record in records {
@@ -353,6 +356,7 @@ impl Storage {
                 }
             }
         }
+        self.fetched = files.to_vec();
         let files = files.iter().map(|(file, _)| self.file(file)).collect();
         out.told = Some(Told::Fetched { id, attempt, files });
         out

@@ -34,5 +34,6 @@ when fence say "Storage rejects c1's write, because it has seen token 34." "The 
 when answer of c2 say "c2's write succeeds, and no acknowledged edit is lost." "c1 knows that its write failed, so it can try again with a new token." # run: fixed 71a4171a41
 
 expect answered 2
+expect violated stale lock holders cannot write
 expect violated no update is lost
 expect violated linearizable

@@ -7,7 +7,7 @@ use crate::testing::explanations;
 fn an_explanation_names_the_cause() {
     for (scenario, cause) in [
         ("two-holders", "a write from c2. c1 was paused at 0.436 s."),
-        ("unfenced-read", "c2 read the file at 1.117 s"),
+        ("unfenced-read", "The lease of c1 ran out at 0.955 s"),
         ("store-forgets", "Storage restarted at 1.246 s"),
         ("reject-equal", "c1 got the lock with token 33"),
         ("tokens-from-memory", "n2 became leader at 0.975 s"),

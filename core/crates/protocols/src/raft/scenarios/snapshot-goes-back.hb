@@ -31,4 +31,4 @@ at 1900ms say "The old snapshot has arrived, and n3 ignores it." "n3 has already
 
 expect n3 x 2 at 1700ms
 expect n3 commit 2 at 1700ms
-expect violated terms and indexes never decrease
+expect violated running servers never lower a term or index

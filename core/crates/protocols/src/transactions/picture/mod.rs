@@ -8,7 +8,7 @@ mod schedule;
 mod steps;
 mod timeline;
 
-use super::data::TxnId;
+use super::data::{Outcome, TxnId};
 use super::declare::Control;
 use super::server::Server;
 use super::{COORDINATOR, Message, Node, View};
@@ -31,10 +31,24 @@ fn chip(fill: Fill, text: impl core::fmt::Display, id: TxnId) -> Chip {
     Chip::new(fill, text).colour(id)
 }
 
-/// Messages between a client and a server need no label, because the client's steps show them.
 pub fn label(message: &Message) -> Option<Chip> {
     let id = message.transaction().unwrap_or(0);
     let name = match message {
+        Message::Begin(_) => return Some(Chip::outlined("begin")),
+        Message::Statement(it) => return Some(chip(Fill::Outlined, &it.access, id)),
+        Message::Rows { rows, .. } => {
+            let text = match &rows[..] {
+                [] => "done".to_string(),
+                [row] => format!("{} = {}", row.key, row.shown()),
+                _ => format!("{} rows", rows.len()),
+            };
+            return Some(chip(Fill::Outlined, text, id));
+        }
+        Message::Begun { .. } => "begun",
+        Message::Commit { .. } => "commit",
+        Message::Rollback { .. } => "roll back",
+        Message::Ended { outcome: Outcome::Committed, .. } => "committed",
+        Message::Ended { .. } | Message::Aborted { .. } => "aborted",
         Message::Prepare { .. } => "prepare",
         Message::Vote { vote: Ok(_), .. } => "yes",
         Message::Vote { .. } => "no",

@@ -12,4 +12,5 @@ at 300ms partition n2 c1 | n1 n3
 at 310ms c1 append log m
 end 2500ms
 
+expect violated in-sync replicas have every commit
 expect violated acknowledged writes are not lost

@@ -12,4 +12,4 @@ at 100ms timeout n2
 end 1s
 
 expect violated one leader per term
-expect violated terms and indexes never decrease
+expect violated running servers never lower a term or index
