@@ -7,17 +7,18 @@
 
 use super::SECOND_US;
 use super::gauge::Gauge;
-use super::measurements::subjects;
+use super::measurements::{measure, subjects};
 use crate::check::Judgement;
-use crate::design::{CHECKS, Design, Metric, PartKind, Period, Setting};
+use crate::design::{CHECKS, Design, Metric, PartKind, Period, Setting, SideEffect};
 use crate::language::parse_action;
 use crate::measure::SAMPLE_US;
 use crate::run::Run;
 use crate::run::measure::error_kinds::waits_for_work;
-use crate::world::World;
+use crate::world::{Halt, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::task::Poll;
 
 /// It may take as many steps as the run itself, and this many more.
 const EXTRA_STEPS: u64 = 50_000;
@@ -63,40 +64,31 @@ impl Draining {
         Some(Draining { quiet_us, until_us, steps_max: 2 * steps + EXTRA_STEPS, end_us })
     }
 
-    /// Plays until the world has taken `steps_max` steps in all. Returns the result once there is one.
-    pub fn play(
-        &mut self,
-        world: &mut World,
-        steps_max: u64,
-        gauges: &[Gauge],
-    ) -> Option<Aftermath> {
-        while world.kernel.steps <= steps_max {
-            if world.kernel.steps >= self.steps_max || world.is_overloaded() {
-                return Some(self.result(world, world.kernel.now_us, gauges, true));
-            } else if world.next_time().is_some_and(|us| us <= self.until_us) {
-                world.step();
-                world.kernel.out.clear();
-            } else if !self.has_worked(world) {
-                return Some(self.result(world, self.until_us, gauges, false));
-            } else if self.until_us > self.end_us + EXTRA_US {
-                return Some(self.result(world, self.until_us, gauges, true));
-            } else {
-                self.until_us += self.quiet_us;
+    /// Plays until the world has taken `steps_max` steps in all.
+    pub fn play(&mut self, world: &mut World, steps_max: u64, gauges: &[Gauge]) -> Poll<Aftermath> {
+        let last_step = steps_max.saturating_add(1).min(self.steps_max);
+        let (now_us, is_busy) = loop {
+            match world.play_until(self.until_us, |it| it.kernel.steps >= last_step) {
+                Halt::Done if last_step < self.steps_max => return Poll::Pending,
+                Halt::Done | Halt::Overloaded => break (world.kernel.now_us, true),
+                Halt::Reached if !self.has_worked(world) => break (self.until_us, false),
+                Halt::Reached if self.until_us > self.end_us + EXTRA_US => {
+                    break (self.until_us, true);
+                }
+                Halt::Reached => self.until_us += self.quiet_us,
             }
-        }
-        None
+        };
+        Poll::Ready(self.result(world, now_us, gauges, is_busy))
     }
 
     /// Whether any part has had work in the stretch that has just been played.
     fn has_worked(&self, world: &World) -> bool {
         use Metric::*;
         let period = Period::Between(self.until_us - self.quiet_us, self.until_us);
-        let read = |measure| world.members.measure_design(world, self.until_us, measure, period);
+        let read = |subject, metric| measure(world, self.until_us, subject, metric, period);
         let subjects = world.members.design().map(|it| subjects(&it)).unwrap_or_default();
         let metrics = [Requests, Errors, Retries, Utilisation];
-        subjects
-            .into_iter()
-            .any(|it| metrics.into_iter().any(|metric| read((it, metric)) > Some(0)))
+        subjects.into_iter().any(|it| metrics.into_iter().any(|metric| read(it, metric) > Some(0)))
     }
 
     fn result(&self, world: &World, now_us: u64, gauges: &[Gauge], is_busy: bool) -> Aftermath {
@@ -133,16 +125,10 @@ fn lines_that_stop_load(design: &Design) -> Vec<String> {
 
 /// The longest time for which unfinished work can wait without a sign of life.
 fn longest_wait_us(design: &Design) -> u64 {
-    let of_calls = design.calls().into_iter().map(|call| {
-        let get = |setting| design.call_setting(call.from, call.to, setting);
-        get(Setting::Timeout)
-            + if get(Setting::Attempts) > 1 { get(Setting::BackoffCap) } else { 0 }
-    });
-    let of_parts = design.parts.iter().map(|part| match part.kind {
-        PartKind::Queue => part.get(Setting::RedeliverAfter),
-        PartKind::Database => part.get(Setting::Lag).max(part.get(Setting::FailoverAfter)),
-        _ if part.is_on(Setting::CrashAt) => part.get(Setting::StartUp),
-        _ => 0,
-    });
-    of_calls.chain(of_parts).max().unwrap_or(0)
+    let waiting = Setting::ALL.iter().filter(|it| it.side_effects().contains(&SideEffect::Waits));
+    // A retry waits for the timeout, and then for its pause.
+    let (of_calls, of_parts): (Vec<Setting>, Vec<Setting>) =
+        waiting.partition(|it| it.is_of_calls());
+    let longest = |setting| design.values_of(setting).into_iter().max().unwrap_or(0);
+    of_parts.into_iter().map(longest).fold(of_calls.into_iter().map(longest).sum(), u64::max)
 }

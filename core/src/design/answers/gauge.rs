@@ -1,7 +1,7 @@
 //! One number that a question reads from each of its runs.
 
 use super::SECOND_US;
-use super::measurements::{name_of, subject_named};
+use super::measurements::{measure, name_of, subject_named};
 use super::report::value_text;
 use crate::design::{Design, Metric, Period, Subject, Unit};
 use crate::diagram::duration_text;
@@ -55,34 +55,29 @@ impl Gauge {
     /// Its value with what has ended after the run's end, if that can add harm to it.
     pub fn read_after_end(&self, world: &World, (end_us, now_us): (u64, u64)) -> Option<u64> {
         use Metric::*;
-        let counts_harm = matches!(
-            self.metric(),
-            Errors
-                | ErrorRate
-                | Availability
-                | Refused
-                | Timeouts
-                | MeanLatency
-                | P50
-                | P95
-                | P99
-                | P999
-                | StaleReads
-                | DeadLetters
-                | Oversold
-                | LostUpdates
-                | Incomplete
-        );
+        let is_latency = matches!(self.metric(), MeanLatency | P50 | P95 | P99 | P999);
+        let is_failure =
+            matches!(self.metric(), Errors | ErrorRate | Availability | Refused | Timeouts);
+        let is_damage =
+            matches!(self.metric(), StaleReads | DeadLetters | Oversold | LostUpdates | Incomplete);
         let period = match self.cover {
-            _ if !counts_harm => return None,
+            _ if !(is_latency || is_failure || is_damage) => return None,
             Cover::Run | Cover::WorstSince(_) => Period::Run,
             Cover::Between(from_us, to_us) if to_us >= end_us => {
                 Period::Between(from_us, now_us + SAMPLE_US)
             }
             _ => return None,
         };
-        let subject = self.subject_in(&*world.members.design()?)?;
-        world.members.measure_design(world, now_us, (subject, self.metric()), period)
+        self.read_in(world, now_us, period)
+    }
+
+    pub fn read_in(&self, world: &World, now_us: u64, period: Period) -> Option<u64> {
+        measure(world, now_us, self.subject_in(&*world.members.design()?)?, self.metric(), period)
+    }
+
+    /// Whether a value is worse than a limit.
+    pub fn exceeds(&self, value: Option<u64>, limit: u64) -> bool {
+        value.is_some_and(|it| if self.is_higher_better() { it < limit } else { it > limit })
     }
 
     pub fn read(&self, run: &Run) -> Option<u64> {

@@ -3,8 +3,11 @@
 
 use super::report::listing;
 use super::source::{Line, Role, Source};
+use super::trial::Observation;
+use super::verdicts::{self, Status};
 use crate::design::{Metric, PartKind, Period, Setting, Subject, Threshold};
-use crate::language::{Expectation, Kind, Property, check_index, check_words};
+use crate::language::{Expectation, Kind, Property, check_index, check_words, parse};
+use crate::protocols::DECLARATIONS;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -63,6 +66,24 @@ fn needs_its_load(metric: Metric, is_of_users: bool) -> bool {
         || metric == Load && is_of_users
 }
 
+/// A changed scenario without the lines that described the trouble, such as `expect p95 > 100ms`, and
+/// that its run has made untrue.
+pub(super) fn without_outdated(text: &str, seen: &Observation) -> Option<String> {
+    let scenario = parse(text, DECLARATIONS).ok()?;
+    let (design, violated) = (scenario.design()?, verdicts::named(&seen.goals, Status::Violated));
+    let is_outdated = |kind: &Kind| {
+        let describes_trouble = match kind {
+            Kind::Expect(Expectation::Finally(it) | Expectation::At(it, _)) => it
+                .threshold(&design)
+                .is_some_and(|it| !asks_for_better(&it) && !needs_its_load(it.metric, true)),
+            kind => matches!(kind, Kind::Expect(Expectation::Violated(..))),
+        };
+        describes_trouble && violated.contains(&verdicts::name_of(&kind.to_string()))
+    };
+    let lines = text.split_inclusive('\n').zip(&scenario.statements);
+    Some(lines.filter(|(_, it)| !is_outdated(&it.kind)).map(|it| it.0).collect())
+}
+
 /// The goals of these designs. Adds notes on what is left out and what is assumed.
 pub(super) fn choose(sources: &[&Source], varied: Varied, notes: &mut Vec<String>) -> Vec<Goal> {
     let (mut goals, mut left_out) = (Vec::<Goal>::new(), Vec::new());
@@ -81,7 +102,7 @@ pub(super) fn choose(sources: &[&Source], varied: Varied, notes: &mut Vec<String
     }
     let why = "These lines describe the scenario's own run, so they are not used as goals";
     notes.extend(listing(why, &left_out));
-    let defaults = defaults(sources, &goals, varied);
+    let defaults = defaults(sources, &goals);
     let why = "These default goals cover what the design's own goals do not";
     let why = if goals.is_empty() { "These default goals are used" } else { why };
     notes.extend(listing(why, &defaults));
@@ -171,26 +192,20 @@ fn requirement(line: &Line, source: &Source, varied: Varied, has_timeline: bool)
     applies.then_some(Goal { line: text, measured: Some((threshold.metric, subject)) })
 }
 
-fn defaults(sources: &[&Source], goals: &[Goal], varied: Varied) -> Vec<String> {
+fn defaults(sources: &[&Source], goals: &[Goal]) -> Vec<String> {
     use Metric::*;
-    let covers = |subject: &str, metrics: &[Metric]| {
+    let covers = |metrics: &[Metric]| {
         let mut measured = goals.iter().flat_map(|goal| &goal.measured);
-        measured.any(|(metric, name)| name == subject && metrics.contains(metric))
+        measured.any(|(metric, name)| name.is_empty() && metrics.contains(metric))
     };
     let parts = |kind| sources.iter().flat_map(move |source| source.parts(kind));
     let mut defaults = Vec::new();
     // A system that refuses every request at once meets any goal for latency.
-    if !covers("", &[Availability, ErrorRate, Errors]) {
+    if !covers(&[Availability, ErrorRate, Errors]) {
         defaults.push(DEFAULT_AVAILABILITY.into());
     }
-    if !covers("", &[MeanLatency, P50, P95, P99, P999]) {
+    if !covers(&[MeanLatency, P50, P95, P99, P999]) {
         defaults.push(DEFAULT_LATENCY.into());
-    }
-    if varied == Varied::Load {
-        // Users do not notice workers that fall further and further behind.
-        let free = parts(PartKind::Queue)
-            .filter(|queue| !covers(&queue.name, &[Lag, QueueLength, MaxQueueLength]));
-        defaults.extend(free.map(|queue| format!("expect {} lag < 1s", queue.name)));
     }
     if goals.is_empty() {
         let needed = DEFAULT_CHECKS.iter().filter(|(kind, _)| parts(*kind).next().is_some());

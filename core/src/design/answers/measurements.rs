@@ -3,6 +3,7 @@
 use super::report::{Cell, Table, value_text};
 use crate::design::{Design, Metric, PartKind, Period, Setting, Subject};
 use crate::run::Run;
+use crate::world::World;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -48,6 +49,17 @@ pub fn measure_all(run: &Run, period: Period) -> Vec<Measured> {
         Measured { subject: name_of(&design, subject), values: metrics.filter_map(value).collect() }
     };
     subjects(&design).into_iter().map(measure).collect()
+}
+
+/// A measurement of a world that may have gone on past its run's end.
+pub(super) fn measure(
+    world: &World,
+    now_us: u64,
+    subject: Subject,
+    metric: Metric,
+    period: Period,
+) -> Option<u64> {
+    world.members.measure_design(world, now_us, (subject, metric), period)
 }
 
 pub(super) fn name_of(design: &Design, subject: Subject) -> String {

@@ -18,6 +18,7 @@
 //! ```
 
 mod aftermath;
+mod backlog;
 mod capacity;
 mod change;
 mod compare;

@@ -1,28 +1,21 @@
-//! Plays an experiment on under load until what it has lengthened or enlarged has run out. A longer time
-//! to live or a larger queue would otherwise look like a cure, although it only moves the problem past
-//! the end of the run.
+//! Plays an experiment that looks cured on under load, because a cure is a steady state. A queue hides
+//! too little capacity for a while, and a longer time to live hides an outage until it has run out.
 
 use super::SECOND_US;
-use super::gauge::Gauge;
-use super::measurements::subjects;
-use crate::design::{Design, Metric, Period, Setting, Subject, Unit};
+use super::backlog::Backlog;
+use super::gauge::{Cover, Gauge};
+use super::measurements::name_of;
+use crate::design::{Design, Metric, Period, Setting, SideEffect, Unit};
 use crate::diagram::duration_text;
-use crate::world::World;
+use crate::run::Run;
+use crate::view::Status;
+use crate::world::{Halt, World};
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
+use core::task::Poll;
 
-/// The times and the buffers that can hide a problem until they run out.
-const TIMES: [Setting; 6] = [
-    Setting::Ttl,
-    Setting::StaleIfError,
-    Setting::StaleWhileRevalidate,
-    Setting::RedeliverAfter,
-    Setting::ShedAfter,
-    Setting::ScaleInAfter,
-];
-const BUFFERS: [Setting; 4] =
-    [Setting::QueueLimit, Setting::Connections, Setting::Burst, Setting::Size];
-/// The problem is back if it shows in two stretches of this length in a row.
+/// The problem is back if it shows in two stretches of at least this length in a row.
 const STRETCH_US: u64 = 2 * SECOND_US;
 /// How long it is watched after a time has run out, and at least after a buffer has grown.
 const MARGIN_US: u64 = 4 * STRETCH_US;
@@ -32,149 +25,171 @@ const STEPS_MIN: u64 = 300_000;
 /// A part is still overloaded from this utilisation on.
 const SATURATED_PPM: u64 = 950_000;
 
-/// What a job has to outlast, and the problem that may come back.
+/// The problem that may come back.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub(super) struct Outlast {
     /// The longest time that the change has lengthened, or 0 if it has only enlarged a buffer.
-    time_us: u64,
-    gauge: Gauge,
-    /// The problem is back once the gauge is worse than this.
-    bound: u64,
+    pub postponed_us: Option<u64>,
+    pub gauge: Gauge,
+    /// A steady state must be no worse than this.
+    pub limit: u64,
+    /// A short stretch shows the problem if it is worse than this.
+    pub bound: u64,
 }
 
 /// Why a run that looks cured is not known to be.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub(super) enum Reprieve {
-    /// The problem has come back at this time.
+    /// What the change has lengthened or enlarged runs out, and the problem is back at this time.
     Ended(u64),
     /// It would take too long to play until this time, and some part is still down or overloaded.
     Until(u64),
     /// Nothing is wrong up to this time, but it would take too long to play on.
     Untested(u64),
+    /// A backlog builds up at this part. That of a message queue may have nothing to do with the problem.
+    Backlog { part: String, is_related: bool },
 }
 
-impl Outlast {
-    /// `None` if the change has lengthened and enlarged nothing.
-    pub fn of(before: &Design, after: &Design, gauge: Gauge, bound: u64) -> Option<Outlast> {
-        let raised = |settings: &'static [Setting]| {
-            let parts = before.parts.iter().zip(&after.parts);
-            let pairs =
-                parts.flat_map(|(old, new)| settings.iter().map(|it| (old.get(*it), new.get(*it))));
-            pairs.filter(|(old, new)| new > old).map(|it| it.1).max()
-        };
-        let timeouts = before.calls().into_iter().filter_map(|call| {
-            let [old, new] =
-                [before, after].map(|it| it.call_setting(call.from, call.to, Setting::Timeout));
-            (new > old).then_some(new)
-        });
-        let time_us = timeouts.chain(raised(&TIMES)).max().or(raised(&BUFFERS).map(|_| 0))?;
-        Some(Outlast { time_us, gauge, bound })
-    }
-
-    /// Whether the problem shows in this period.
-    fn shows(&self, world: &World, now_us: u64, period: Period) -> bool {
-        let subject = world.members.design().and_then(|it| self.gauge.subject_in(&it));
-        let measure = subject.map(|it| (it, self.gauge.metric()));
-        let value = measure.and_then(|it| world.members.measure_design(world, now_us, it, period));
-        value.is_some_and(|it| {
-            if self.gauge.is_higher_better() { it < self.bound } else { it > self.bound }
-        })
-    }
+/// For how long a change can postpone a problem. It is 0 if it only enlarges a buffer.
+pub(super) fn postponed_us(before: &Design, after: &Design) -> Option<u64> {
+    let postponing =
+        Setting::ALL.iter().filter(|it| it.side_effects().contains(&SideEffect::Postpones));
+    let raised = postponing.flat_map(|&setting| {
+        let [old, new] = [before, after].map(|it| it.values_of(setting));
+        let raised = old.into_iter().zip(new).filter(|(old, new)| new > old);
+        raised.map(move |(_, new)| if setting.unit() == Unit::Duration { new } else { 0 })
+    });
+    raised.max()
 }
 
 /// A run that is being played past its end, with its load. Only its world goes on.
 pub(super) struct Outlasting {
     outlast: Outlast,
     end_us: u64,
-    /// The end of the stretch that is being played.
-    until_us: u64,
+    /// The stretch that is being played.
+    stretch_us: (u64, u64),
     steps_max: u64,
-    did_show: bool,
-    /// How many requests were waiting in the stretch before.
-    waiting: u64,
+    /// When the stretch before began, if it showed the problem.
+    shown_us: Option<u64>,
 }
 
 impl Outlasting {
-    /// `None` if the run has the problem anyway.
-    pub fn begin(outlast: &Outlast, world: &World, end_us: u64) -> Option<Outlasting> {
-        (!outlast.shows(world, end_us, Period::Run)).then(|| Outlasting {
+    /// `None` if the run has the problem anyway, or if that is over before the end.
+    pub fn begin(outlast: &Outlast, run: &Run) -> Option<Outlasting> {
+        let (gauge, end_us, steps) = (&outlast.gauge, run.time_us(), run.steps());
+        let looks_cured = match (outlast.postponed_us, gauge.cover) {
+            (Some(_), _) => {
+                !gauge.exceeds(gauge.read_in(run.world(), end_us, Period::Run), outlast.bound)
+            }
+            (None, Cover::Between(_, to_us)) if to_us < end_us => false,
+            (None, _) => !gauge.exceeds(gauge.read(run), outlast.limit),
+        };
+        let from_us = end_us.next_multiple_of(SECOND_US);
+        looks_cured.then(|| Outlasting {
             outlast: outlast.clone(),
-            end_us,
-            until_us: end_us.next_multiple_of(SECOND_US) + STRETCH_US,
-            steps_max: world.kernel.steps + (STEPS_FACTOR * world.kernel.steps).max(STEPS_MIN),
-            did_show: false,
-            waiting: 0,
+            end_us: from_us,
+            stretch_us: (from_us, from_us + STRETCH_US),
+            steps_max: steps + (STEPS_FACTOR * steps).max(STEPS_MIN),
+            shown_us: None,
         })
     }
 
-    /// Plays until the world has taken `steps_max` steps in all. Returns the result once there is one,
-    /// which is `None` if the cure has lasted.
-    pub fn play(
-        &mut self,
-        world: &mut World,
-        steps_max: u64,
-        has_outage: bool,
-    ) -> Option<Option<Reprieve>> {
-        while world.kernel.steps <= steps_max {
-            if world.kernel.steps >= self.steps_max || world.is_overloaded() {
-                return Some(Some(self.unfinished(world, has_outage)));
-            } else if world.next_time().is_some_and(|us| us <= self.until_us) {
-                world.step();
-                world.kernel.out.clear();
-            } else if let Some(result) = self.judge_stretch(world) {
-                return Some(result);
+    /// Plays until the world has taken `steps_max` steps in all. The result is `None` if the cure lasts.
+    pub fn play(&mut self, world: &mut World, steps_max: u64) -> Poll<Option<Reprieve>> {
+        let last_step = steps_max.saturating_add(1).min(self.steps_max);
+        loop {
+            match world.play_until(self.stretch_us.1, |it| it.kernel.steps >= last_step) {
+                Halt::Done if last_step < self.steps_max => return Poll::Pending,
+                Halt::Done | Halt::Overloaded => return Poll::Ready(self.unfinished(world)),
+                Halt::Reached if let done @ Poll::Ready(_) = self.judge_stretch(world) => {
+                    return done;
+                }
+                Halt::Reached => {}
             }
         }
-        None
     }
 
-    fn judge_stretch(&mut self, world: &World) -> Option<Option<Reprieve>> {
-        let (from_us, to_us) = (self.until_us - STRETCH_US, self.until_us);
-        let stretch = Period::Between(from_us, to_us);
+    /// The later half of what has been played on, which is taken for the steady state.
+    fn later_half_us(&self, now_us: u64) -> u64 {
+        self.end_us.midpoint(now_us).min(now_us.saturating_sub(STRETCH_US)) / SECOND_US * SECOND_US
+    }
+
+    fn judge_stretch(&mut self, world: &World) -> Poll<Option<Reprieve>> {
+        let (Outlast { postponed_us, gauge, bound, .. }, (from_us, to_us)) =
+            (&self.outlast, self.stretch_us);
         // A count is compared with that of a whole run, so it is not begun again.
-        let is_count = self.outlast.gauge.metric().unit() == Unit::Count;
-        let period = if is_count { Period::Between(self.end_us, to_us) } else { stretch };
-        let shows = self.outlast.shows(world, to_us, period);
-        if core::mem::replace(&mut self.did_show, shows) && shows {
-            return Some(Some(Reprieve::Ended(from_us - STRETCH_US)));
+        let since_us = if gauge.metric().unit() == Unit::Count { self.end_us } else { from_us };
+        let shows =
+            gauge.exceeds(gauge.read_in(world, to_us, Period::Between(since_us, to_us)), *bound);
+        let back_us =
+            core::mem::replace(&mut self.shown_us, shows.then_some(from_us)).filter(|_| shows);
+        let length_us = ((to_us - self.end_us) / 8).next_multiple_of(STRETCH_US);
+        self.stretch_us = (to_us, to_us + length_us);
+        let is_known = || {
+            Backlog::of_all(world, self.later_half_us(to_us), to_us).iter().all(Backlog::is_known)
+        };
+        match (back_us, postponed_us) {
+            (Some(back_us), Some(_)) => Poll::Ready(Some(Reprieve::Ended(back_us))),
+            (None, Some(us)) if shows || to_us < self.end_us + us + MARGIN_US => Poll::Pending,
+            (None, _) if !is_known() => Poll::Pending,
+            _ => Poll::Ready(self.backlog(world, to_us)),
         }
-        let queues = (Subject::Whole, Metric::QueueLength);
-        let waiting = world.members.measure_design(world, to_us, queues, stretch).unwrap_or(0);
-        let is_filling = core::mem::replace(&mut self.waiting, waiting) < waiting;
-        self.until_us += STRETCH_US;
-        (to_us >= self.run_out_us() + MARGIN_US && !is_filling && !shows).then_some(None)
     }
 
-    /// A time that began as late as the run's end is over by then.
-    fn run_out_us(&self) -> u64 {
-        self.end_us + self.outlast.time_us
+    /// The backlog that is still growing, or else the longest one if the goal is missed by now.
+    fn backlog(&self, world: &World, now_us: u64) -> Option<Reprieve> {
+        let (Outlast { gauge, limit, .. }, from_us) = (&self.outlast, self.later_half_us(now_us));
+        let value = gauge.read_in(world, now_us, Period::Between(from_us, now_us));
+        let is_missed = gauge.exceeds(value, *limit);
+        let all = Backlog::of_all(world, from_us, now_us).into_iter();
+        let harmful = all.filter(|it| it.is_growing() || is_missed && it.may_grow());
+        let worst = harmful.max_by_key(|it| (it.is_growing(), it.waiting[1]))?;
+        let is_about_queues =
+            matches!(gauge.metric(), Metric::Lag | Metric::QueueLength | Metric::MaxQueueLength);
+        let is_related = !worst.is_of_messages || is_about_queues || is_missed;
+        Some(Reprieve::Backlog {
+            part: name_of(&*world.members.design()?, worst.subject),
+            is_related,
+        })
     }
 
-    fn unfinished(&self, world: &World, has_outage: bool) -> Reprieve {
-        let now_us = world.kernel.now_us;
-        let period = Period::Between(now_us.saturating_sub(STRETCH_US), now_us);
-        let busy =
-            |it| world.members.measure_design(world, now_us, (it, Metric::Utilisation), period);
-        let all = world.members.design().map(|it| subjects(&it)).unwrap_or_default();
-        let played_us = now_us / SECOND_US * SECOND_US;
-        match has_outage || all.into_iter().any(|it| busy(it) >= Some(SATURATED_PPM)) {
-            true => Reprieve::Until(self.outlast.time_us.max(played_us)),
-            false => Reprieve::Untested(played_us),
-        }
+    fn unfinished(&self, world: &World) -> Option<Reprieve> {
+        let now_us = world.kernel.now_us / SECOND_US * SECOND_US;
+        let waited_us = now_us.saturating_sub(self.end_us);
+        let Some(postponed_us) = self.outlast.postponed_us.filter(|us| us + MARGIN_US > waited_us)
+        else {
+            return self.backlog(world, now_us);
+        };
+        let latest = Backlog::of_all(world, now_us.saturating_sub(STRETCH_US), now_us);
+        Some(
+            match has_outage(world) || latest.iter().any(|it| it.utilisation_ppm >= SATURATED_PPM) {
+                true => Reprieve::Until(postponed_us.max(now_us)),
+                false => Reprieve::Untested(now_us),
+            },
+        )
     }
 }
 
+/// Whether every machine of some part is down.
+fn has_outage(world: &World) -> bool {
+    let kernel = &world.kernel;
+    let nodes = kernel.roster().into_iter().flat_map(|it| kernel.ids().zip(it.instances()));
+    let nodes = Vec::from_iter(nodes);
+    let mut parts = nodes.chunk_by(|one, next| one.1.part == next.1.part);
+    parts.any(|all| all.iter().all(|it| kernel.node(it.0).effective_status() == Status::Down))
+}
+
 impl Reprieve {
-    /// Whether the change is known not to be a cure.
-    pub fn rules_out_cure(self) -> bool {
-        !matches!(self, Reprieve::Untested(_))
+    /// Whether the problem is known not to be gone for good.
+    pub fn rules_out_cure(&self) -> bool {
+        !matches!(self, Reprieve::Untested(_) | Reprieve::Backlog { is_related: false, .. })
     }
 
     /// What it says about a change, in words that follow "it".
-    pub fn words(self) -> String {
-        let text = duration_text;
+    pub fn words(&self) -> String {
+        let text = |us: &u64| duration_text(*us);
         match self {
             Reprieve::Ended(us) => format!("only buys time: the problem is back at {}", text(us)),
             Reprieve::Until(us) => {
@@ -182,6 +197,9 @@ impl Reprieve {
             }
             Reprieve::Untested(us) => {
                 format!("buys at least {}, and what happens after that was not played", text(us))
+            }
+            Reprieve::Backlog { part, .. } => {
+                format!("is no cure, because a backlog builds up at {part} if the load goes on")
             }
         }
     }

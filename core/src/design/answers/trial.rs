@@ -12,10 +12,10 @@ use crate::design::{DataError, Diagnosis, Metric, Period, Subject, Threshold};
 use crate::diagram::duration_text;
 use crate::language::{Action, Expectation, Kind};
 use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, Run, Stop};
-use crate::view::Status;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::task::Poll;
 
 /// How much virtual time is played between two looks at the budget.
 const STRIDE_US: u64 = 10_000;
@@ -32,17 +32,15 @@ pub struct Job {
     pub watch_from_us: u64,
     pub(super) interval_us: u64,
     pub(super) focus: Focus,
-    #[cfg_attr(feature = "serde", serde(default))]
     pub(super) gauges: Vec<Gauge>,
     /// Whether the answer reads neither its critical path nor its diagnosis, which can depend on that.
-    #[cfg_attr(feature = "serde", serde(default))]
     pub(super) skips_spans: bool,
     /// Whether it is played on until its unfinished work has ended.
-    #[cfg_attr(feature = "serde", serde(default))]
     pub(super) has_aftermath: bool,
     /// What it is first played on for under load, if it looks cured.
-    #[cfg_attr(feature = "serde", serde(default))]
     pub(super) outlast: Option<Outlast>,
+    /// Whether each message queue has the goal that its backlog does not grow.
+    pub(super) judges_backlogs: bool,
     /// Why there is no scenario, if the change that it was to have is not possible.
     pub(super) refusal: Option<String>,
 }
@@ -71,6 +69,7 @@ impl Job {
             skips_spans: false,
             has_aftermath: false,
             outlast: None,
+            judges_backlogs: false,
             refusal: None,
         }
     }
@@ -104,7 +103,6 @@ pub(super) struct Examined {
     pub subject: Option<String>,
     pub is_trouble: bool,
     pub measurements: Vec<Measured>,
-    #[cfg_attr(feature = "serde", serde(default))]
     pub critical_path: Vec<Spent>,
 }
 
@@ -191,7 +189,12 @@ impl Observation {
     }
 
     pub(super) fn only_buys_time(&self) -> bool {
-        self.reprieve.is_some_and(Reprieve::rules_out_cure)
+        self.reprieve.as_ref().is_some_and(Reprieve::rules_out_cure)
+    }
+
+    /// Whether it is no relief either, because the problem comes back as it was.
+    pub(super) fn only_postpones(&self) -> bool {
+        matches!(self.reprieve, Some(Reprieve::Ended(_) | Reprieve::Until(_)))
     }
 
     pub(super) fn claims(&self) -> Claims {
@@ -244,38 +247,30 @@ impl Trial {
             return false;
         }
         if !was_over && self.job.has_aftermath {
-            let seen = self.observe();
-            if let (Ok(run), None) = (&mut self.run, &seen.cut_short) {
-                let outlast = self.job.outlast.as_ref();
-                self.outlasting =
-                    outlast.and_then(|it| Outlasting::begin(it, run.world(), run.time_us()));
-                if self.outlasting.is_none() {
-                    self.draining = Draining::begin(run);
-                }
-            }
-            self.ended = Some(seen);
+            self.ended = Some(self.observe());
         }
-        if let (Ok(run), Some(outlasting), Some(seen)) =
-            (&mut self.run, &mut self.outlasting, &mut self.ended)
-        {
-            let (steps_max, has_outage) = (run.steps().saturating_add(steps), has_outage(run));
-            let Some(reprieve) = outlasting.play(run.world_mut(), steps_max, has_outage) else {
+        let (Ok(run), Some(seen)) = (&mut self.run, &mut self.ended) else { return true };
+        if !was_over && seen.cut_short.is_none() {
+            self.outlasting = self.job.outlast.as_ref().and_then(|it| Outlasting::begin(it, run));
+            seen.is_stopped = true;
+        }
+        let steps_max = run.steps().saturating_add(steps);
+        if let Some(outlasting) = &mut self.outlasting {
+            let Poll::Ready(reprieve) = outlasting.play(run.world_mut(), steps_max) else {
                 return false;
             };
             (seen.reprieve, self.outlasting) = (reprieve, None);
-            if !seen.only_buys_time() {
-                self.draining = Draining::begin(run);
-            }
         }
-        if let (Ok(run), Some(draining), Some(seen)) =
-            (&mut self.run, &mut self.draining, &mut self.ended)
-        {
-            let steps_max = run.steps().saturating_add(steps);
-            if let Some(aftermath) = draining.play(run.world_mut(), steps_max, &self.job.gauges) {
-                (seen.aftermath, self.draining) = (aftermath, None);
-            }
+        if seen.is_stopped && self.draining.is_none() && !seen.only_postpones() {
+            self.draining = Draining::begin(run);
         }
-        self.draining.is_none()
+        if let Some(draining) = &mut self.draining {
+            let played = draining.play(run.world_mut(), steps_max, &self.job.gauges);
+            let Poll::Ready(aftermath) = played else { return false };
+            (seen.aftermath, self.draining) = (aftermath, None);
+        }
+        seen.is_stopped = false;
+        true
     }
 
     fn play_to_end(&mut self, steps: u64) -> bool {
@@ -308,8 +303,7 @@ impl Trial {
     /// The result so far.
     pub fn observe(&self) -> Observation {
         if let Some(seen) = &self.ended {
-            let is_stopped = self.outlasting.is_some() || self.draining.is_some();
-            return Observation { is_stopped, ..seen.clone() };
+            return seen.clone();
         }
         let run = match &self.run {
             Ok(run) => run,
@@ -358,10 +352,14 @@ impl Trial {
         let idle = idle.map(|(line, why)| {
             format!("“{}” has no effect: {why}.", run.parsed().statements[line as usize - 1].kind)
         });
+        let mut goals = verdicts::of(run, cut_short.is_none());
+        if self.job.judges_backlogs && cut_short.is_none() {
+            goals.extend(verdicts::on_backlogs(run, focus_us));
+        }
         Observation {
             is_stopped: !self.is_over,
             idle_lines: idle.collect(),
-            goals: verdicts::of(run, cut_short.is_none()),
+            goals,
             cut_short,
             intervals: intervals.collect(),
             whole,
@@ -377,19 +375,9 @@ impl Trial {
             values: self.job.gauges.iter().map(|gauge| gauge.read(run)).collect(),
             errors: run.data_errors().iter().map(|it| DataError::clone(it)).collect(),
             unpromised: run.unpromised_data_errors().iter().filter_map(|it| it.check).collect(),
-            reprieve: None,
-            aftermath: Aftermath::default(),
+            ..Observation::default()
         }
     }
-}
-
-/// Whether every machine of some part is down.
-fn has_outage(run: &Run) -> bool {
-    let kernel = &run.world().kernel;
-    let nodes = kernel.roster().into_iter().flat_map(|it| kernel.ids().zip(it.instances()));
-    let nodes = Vec::from_iter(nodes);
-    let mut parts = nodes.chunk_by(|one, next| one.1.part == next.1.part);
-    parts.any(|all| all.iter().all(|it| kernel.node(it.0).effective_status() == Status::Down))
 }
 
 fn opening(run: &Run) -> Period {

@@ -1,5 +1,6 @@
 //! The verdicts on a run's goals, in a form that can be sent from a worker.
 
+use super::backlog::Backlog;
 use super::report::{Cell, value_text};
 use crate::design::Metric;
 use crate::diagram::duration_text;
@@ -92,6 +93,19 @@ pub(super) fn of(run: &Run, is_complete: bool) -> Vec<GoalVerdict> {
             .unwrap_or_default(),
     });
     run.verdicts().into_iter().filter_map(convert).chain(challenges).collect()
+}
+
+/// For each message queue, whether its backlog grows in the later half of a period.
+pub(super) fn on_backlogs(run: &Run, (from_us, to_us): (u64, u64)) -> Vec<GoalVerdict> {
+    let design = run.design().unwrap_or_default();
+    let all = Backlog::of_all(run.world(), from_us.midpoint(to_us), to_us);
+    let verdict = |backlog: Backlog| GoalVerdict {
+        goal: format!("the backlog in {} does not grow", design.subject_name(backlog.subject)),
+        is_data_check: false,
+        status: if backlog.is_growing() { Status::Violated } else { Status::Holds },
+        detail: format!("It goes from {} to {}.", backlog.waiting[0], backlog.waiting[1]),
+    };
+    all.into_iter().filter(|it| it.is_of_messages).map(verdict).collect()
 }
 
 /// What reports call the goal in this line.

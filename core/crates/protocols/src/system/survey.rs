@@ -253,7 +253,7 @@ impl<'a> Survey<'a> {
             .overrides()
             .filter(|(_, all)| all.iter().any(|it| matches!(it, LinkSetting::Loss(1..))));
         let lossy: Vec<(u16, u16)> = lossy.map(|(pair, _)| pair).collect();
-        if !links.has_cuts() && links.clogs.is_empty() && lossy.is_empty() {
+        if !links.is_broken() && lossy.is_empty() {
             return None;
         }
         let [these, those] = [one, other].map(|tier| self.nodes_in_use(tier));
@@ -293,5 +293,5 @@ pub fn percent(share: u64) -> String {
 
 /// Whether any node is impaired, or any link is cut or clogged.
 pub fn has_fault(state: &FaultState) -> bool {
-    !state.nodes.is_empty() || state.links.has_cuts() || !state.links.clogs.is_empty()
+    !state.nodes.is_empty() || state.links.is_broken()
 }

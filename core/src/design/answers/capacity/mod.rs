@@ -106,7 +106,7 @@ impl Capacity {
         let [measured, warm_up] = [measured_us, warm_up_us].map(duration_text);
         let method = format!(
             "Each load is measured for at least {measured} and about 10,000 requests, after a warm-up of at least \
-             {warm_up}, with seed {}. The warm-up grows until caches, autoscalers and queues have \
+             {warm_up}, with seed {}. The warm-up grows until caches and autoscalers have \
              settled, and the load then rises gradually during it.",
             source.seed
         );
@@ -360,7 +360,7 @@ impl Question for Capacity {
         );
         let gauges =
             self.steadiness.gauges(warm_up_us, self.measured_us / 2, warm_up_us + measured_us);
-        Some(Job { gauges, ..job })
+        Some(Job { gauges, judges_backlogs: true, ..job })
     }
 
     fn progress(&self, results: &Results) -> (usize, usize) {

@@ -10,18 +10,13 @@ use alloc::vec::Vec;
 
 const WARM_UP_MAX_US: u64 = 600 * SECOND_US;
 const WARM_UP_REQUESTS_MAX: u64 = 400_000;
-const METRICS: [Metric; 5] = [
-    Metric::Entries,
-    Metric::HitRatio,
-    Metric::Instances,
-    Metric::Utilisation,
-    Metric::QueueLength,
-];
+const METRICS: [Metric; 4] =
+    [Metric::Entries, Metric::HitRatio, Metric::Instances, Metric::Utilisation];
 
 /// What a design can take a long time over.
 pub struct Steadiness {
     design: Design,
-    /// The caches, CDNs, queues and parts with an autoscaler.
+    /// The caches, CDNs and parts with an autoscaler.
     watched: Vec<PartId>,
     /// The requests a second that the smallest database can serve.
     least_capacity: u64,
@@ -33,9 +28,7 @@ fn holds_entries(part: &Part) -> bool {
 
 impl Steadiness {
     pub fn new(design: &Design) -> Steadiness {
-        let is_slow = |it: &Part| {
-            holds_entries(it) || it.kind == PartKind::Queue || it.is_on(Setting::MaxInstances)
-        };
+        let is_slow = |it: &Part| holds_entries(it) || it.is_on(Setting::MaxInstances);
         let watched = (0..design.parts.len()).filter(|it| is_slow(&design.parts[*it])).collect();
         let stores = design
             .parts
@@ -89,21 +82,16 @@ impl Steadiness {
                     seen.value(2 * (position * METRICS.len() + index) + span).unwrap_or(0)
                 })
             };
-            let [entries, hits, instances, busy, waiting] = core::array::from_fn(spans);
+            let [entries, hits, instances, busy] = core::array::from_fn(spans);
             let part = &self.design.parts[*id];
-            let what = match part.kind {
-                PartKind::Queue => (passes && waiting[1] > waiting[0] * 5 / 4 + 20)
-                    .then_some("still had a growing backlog"),
-                _ if holds_entries(part) => {
-                    self.cache_state(part, entries, hits[1], warm_up_us, passes)
-                }
-                _ => {
-                    let is_starting = warm_up_us < 3 * (part.get(Setting::StartUp) + 2 * SECOND_US)
-                        && instances[1] < part.get(Setting::MaxInstances)
-                        && busy[1] > part.get(Setting::TargetUtilisation) + 100_000;
-                    (is_starting || instances[1] > instances[0] * 11 / 10)
-                        .then_some("was still scaling out")
-                }
+            let what = if holds_entries(part) {
+                self.cache_state(part, entries, hits[1], warm_up_us, passes)
+            } else {
+                let is_starting = warm_up_us < 3 * (part.get(Setting::StartUp) + 2 * SECOND_US)
+                    && instances[1] < part.get(Setting::MaxInstances)
+                    && busy[1] > part.get(Setting::TargetUtilisation) + 100_000;
+                (is_starting || instances[1] > instances[0] * 11 / 10)
+                    .then_some("was still scaling out")
             };
             Some(format!("{} {}", part.name, what?))
         })

@@ -3,7 +3,7 @@
 use super::data::Fix;
 use super::table::Proposal;
 use crate::design::answers::change::Change;
-use crate::design::answers::report::list;
+use crate::design::answers::report::{capitalised, list};
 use crate::design::edit::{Join, StepChange};
 use crate::design::{
     Changes, DataError, Design, Handler, PartId, PartKind, Setting, Stage, Step, Table, TypeId,
@@ -169,10 +169,7 @@ pub fn alternatives(design: &Design, error: &DataError) -> Vec<Proposal> {
         let undone =
             handlers(design).filter_map(|(handler, request)| undo(design, handler, request));
         let both = undone.fold(retries.clone(), |all, it| all.and(&it.change));
-        proposals.push(Proposal::new(
-            crate::design::answers::report::capitalised(&title),
-            retries.clone(),
-        ));
+        proposals.push(Proposal::new(capitalised(&title), retries.clone()));
         let combined = Proposal::new(format!("Undo a failed request's steps, and {title}"), both);
         proposals.extend(
             (combined.change != retries).then_some(Proposal { smaller: Some(retries), ..combined }),

@@ -8,7 +8,7 @@
 //! | An outage | A spare instance or copy, failover, retries, a circuit breaker, or making the call optional |
 //! | A slow or failing part | A timeout with a breaker, retries, hedging, or another balancing policy |
 //! | Overload, a quota or a retry storm | More instances, replicas, shards or workers; shedding; combined reads; a higher limit; a retry budget |
-//! | Many calls for one request | One batched call, or calls in parallel |
+//! | Many calls for one request | One batched call, calls in parallel, or hedging |
 //! | Distance | One region |
 //! | A stale read or a lost write | Reading the primary, synchronous replication, invalidation, leases, or a durable queue |
 //! | A lost update or a seat sold twice | An atomic change or a conditional write |
@@ -22,7 +22,8 @@ mod selection;
 mod table;
 
 use super::change::lines_not_in;
-use super::report::{Remedy, Report};
+use super::goals::without_outdated;
+use super::report::{Remedy, Report, listing};
 use super::trial::{Job, Observation};
 use super::why::search::{SEED_SHIFT, SEEDS, Search, Verdict, run_id};
 use super::why::suspects::{self, Round, Suspect};
@@ -174,13 +175,13 @@ impl Remedies {
         let Card { candidate, runs, is_shown } = card;
         let Candidate { position, proposal, .. } = candidate;
         let (design, problem) = (&self.why.source.design, &case.problems[*position]);
-        let scenario = proposal.change.edited(&self.text, design).ok()?;
+        let scenario =
+            without_outdated(&proposal.change.edited(&self.text, design).ok()?, runs.after[0])?;
         let caveat = proposal.hidden_price(design).map(|it| it.0).or(proposal.caveat.clone());
-        let reprieve = runs.after[0].reprieve.map(|it| format!(" It {}.", it.words()));
         Some(Remedy {
             title: proposal.title.clone(),
-            cures: card.is_confirmed() && runs.cures(problem) && reprieve.is_none(),
-            effect: runs.effect(problem, *position == 0) + &reprieve.unwrap_or_default(),
+            cures: card.is_confirmed() && runs.cures(problem) && runs.after[0].reprieve.is_none(),
+            effect: runs.effect(problem, *position == 0),
             drawbacks: runs.drawbacks().into_iter().chain(caveat).collect(),
             added_lines: lines_not_in(&scenario, &self.text),
             removed_lines: lines_not_in(&self.text, &scenario),
@@ -253,7 +254,14 @@ impl Question for Remedies {
         }
         report.ineffective =
             selection.ineffective.iter().map(|it| it.proposal.title.clone()).collect();
-        if !report.remedies.is_empty() {
+        if selection.is_ranked
+            && case.is_explained()
+            && case.search.is_some()
+            && selection.cards.is_empty()
+        {
+            let tried = listing("No change that was tried helps", &report.ineffective);
+            report.details.push(tried.unwrap_or("No change of the design's own settings or steps applies to this problem, so none was tried.".into()));
+        } else if !report.remedies.is_empty() {
             report.notes.push(format!(
                 "The best remedies were played with {SEEDS} seeds. Their figures are for the design's \
                  own seed, and include the work that was still unfinished at the end of the run."

@@ -1,10 +1,11 @@
 //! Compares a remedy's runs with those of the unchanged design: what it cures, and what it makes worse.
 
+use crate::design::answers::outlast::Reprieve;
 use crate::design::answers::report::{capitalised, value_text};
 use crate::design::answers::trial::Observation;
 use crate::design::answers::verdicts::Status;
-use crate::design::answers::why::problem::Problem;
-use crate::design::{CHECKS, Metric};
+use crate::design::answers::why::problem::{ERROR_RATE_PPM, Problem};
+use crate::design::{CHECKS, Metric, Unit};
 use crate::run::measure::error_kinds::{check_name, is_stale_read};
 use alloc::format;
 use alloc::string::String;
@@ -31,6 +32,7 @@ pub fn helps(problem: &Problem, before: &Observation, after: &Observation) -> bo
     let has_fewer_stale_reads =
         || stale_reads(after).map(|it| 100 * it) < stale_reads(before).map(|it| LEFT_MAX * it);
     let is_better = problem.is_absent(after)
+        || problem.error.is_some() && problem.is_gone(after)
         || problem.targets.first().is_some_and(|it| it.left(after) <= LEFT_MAX);
     after.cut_short.is_none()
         && !problem.has_moved(after)
@@ -60,12 +62,17 @@ impl Runs<'_> {
     }
 
     pub fn cures(&self, problem: &Problem) -> bool {
-        self.absences(problem)[1] == self.after.len()
+        let has_backlog = matches!(self.after[0].reprieve, Some(Reprieve::Backlog { .. }));
+        self.absences(problem)[1] == self.after.len() && !has_backlog
     }
 
     /// Whether it mostly removes the problem only by giving up something else that users need.
     pub fn is_trade(&self, problem: &Problem) -> bool {
-        2 * self.after.iter().filter(|it| problem.is_gone(it) && !problem.is_absent(it)).count()
+        2 * self
+            .after
+            .iter()
+            .filter(|it| problem.is_gone(it) && !problem.is_absent(it) && !it.only_buys_time())
+            .count()
             > self.after.len()
     }
 
@@ -159,12 +166,20 @@ impl Runs<'_> {
                 )
             }
         };
-        let verdict = if self.is_trade(problem) {
-            "It only trades one problem for another.".into()
-        } else {
-            verdict
+        let own = self.after[0];
+        let verdict = match &own.reprieve {
+            Some(it) if it.rules_out_cure() => format!("It {}.", it.words()),
+            _ if self.is_trade(problem) => "It only trades one problem for another.".into(),
+            Some(it) => format!("{verdict} It {}.", it.words()),
+            None => verdict,
         };
-        figures.map_or(verdict.clone(), |it| format!("{verdict} {it}"))
+        let is_about_time =
+            problem.targets.first().is_some_and(|it| it.gauge.metric().unit() == Unit::Duration);
+        let failing =
+            own.whole.get(Metric::ErrorRate).filter(|it| is_about_time && *it >= ERROR_RATE_PPM);
+        let failing = failing
+            .map(|it| format!("Of all requests, {} fail.", value_text(Metric::ErrorRate, it)));
+        Vec::from_iter([verdict].into_iter().chain(figures).chain(failing)).join(" ")
     }
 
     /// What is clearly worse with the remedy, the most serious first.

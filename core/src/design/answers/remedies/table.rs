@@ -1,11 +1,12 @@
 //! The usual remedies for each kind of harm to speed and availability.
 
+use crate::design::Setting::*;
 use crate::design::answers::SECOND_US;
 use crate::design::answers::change::Change;
 use crate::design::answers::trial::Observation;
 use crate::design::answers::why::suspects::{Harm, Suspect, reads_replicas};
 use crate::design::edit::DesignEdit;
-use crate::design::{Design, Metric, PartId, PartKind, Setting, Subject, Verb};
+use crate::design::{Design, Metric, Nature, PartId, PartKind, Setting, SideEffect, Subject, Verb};
 use crate::diagram::duration_text;
 use alloc::format;
 use alloc::string::String;
@@ -40,31 +41,21 @@ impl Proposal {
     pub fn hidden_price(&self, design: &Design) -> Option<(String, Price)> {
         self.change.edits.iter().find_map(|edit| {
             let DesignEdit::Set { part, to, setting, value } = edit else { return None };
-            let (part, setting) =
-                (&design.parts[design.part_named(part)?], Setting::named(setting)?);
-            let callee =
-                to.as_ref().and_then(|it| design.part_named(it)).map(|it| &design.parts[it]);
-            match setting {
-                Setting::Workers | Setting::CrashAt if !(1..=part.get(setting)).contains(value) => {
-                    Some(("That takes larger machines.".into(), Price::Money))
-                }
-                Setting::Required if *value == 0 && callee?.kind != PartKind::Cache => {
-                    let name = &callee?.name;
-                    Some((format!("Requests succeed without what {name} does for them."), Price::Function))
-                }
-                Setting::Combine if *value == 1 => {
-                    let words = "Requests for the same key share one answer, which can be older than they are.";
-                    Some((words.into(), Price::Slight))
-                }
-                Setting::Replication if *value == 0 => {
-                    let words = "An acknowledged write can be lost if the primary fails.";
-                    Some((words.into(), Price::Function))
-                }
-                Setting::Durable if *value == 0 => {
-                    Some((format!("{} loses its messages if it crashes.", part.name), Price::Function))
-                }
-                _ => None,
+            let (id, setting) = (design.part_named(part)?, Setting::named(setting)?);
+            if setting.nature() == Nature::MachineSize
+                && !(1..=design.parts[id].get(setting)).contains(value)
+            {
+                return Some(("That takes larger machines.".into(), Price::Money));
             }
+            let name = to.as_ref().unwrap_or(part);
+            let is_cache = design.parts[design.part_named(name)?].kind == PartKind::Cache;
+            setting.side_effects().iter().find_map(|effect| match effect {
+                SideEffect::GivesUp(words) if *value == 0 && !is_cache => {
+                    Some((words.replace("{}", name), Price::Function))
+                }
+                SideEffect::Caveat(words) if *value > 0 => Some(((*words).into(), Price::Slight)),
+                _ => None,
+            })
         })
     }
 
@@ -101,6 +92,7 @@ pub fn proposals<'a>(
     for cause in causes {
         let mut table = Table { design, seen, proposals: Vec::new() };
         table.add_for(cause);
+        table.proposals.retain(|it| !it.change.edits.is_empty());
         all.extend(table.proposals.into_iter().enumerate());
     }
     all.sort_by_key(|it| it.0);
@@ -120,7 +112,7 @@ impl Table<'_> {
 
     fn callers(&self, part: PartId) -> Vec<PartId> {
         let calls = self.design.calls().into_iter().filter(|it| it.to == part).map(|it| it.from);
-        calls.filter(|it| Setting::Timeout.applies_to(self.design.parts[*it].kind)).collect()
+        calls.filter(|it| Timeout.applies_to(self.design.parts[*it].kind)).collect()
     }
 
     /// Leaves out the settings that already have their value.
@@ -143,10 +135,8 @@ impl Table<'_> {
         })
     }
 
-    fn add(&mut self, title: String, change: Change, caveat: Option<String>) {
-        if !change.edits.is_empty() {
-            self.proposals.push(Proposal { title, change, caveat, smaller: None });
-        }
+    fn add(&mut self, title: String, change: Change) -> &mut Proposal {
+        self.proposals.push_mut(Proposal::new(title, change))
     }
 
     fn add_for(&mut self, cause: &Suspect) {
@@ -154,38 +144,34 @@ impl Table<'_> {
             .parts
             .iter()
             .copied()
-            .filter(|it| Setting::Workers.applies_to(self.design.parts[*it].kind));
+            .filter(|it| Workers.applies_to(self.design.parts[*it].kind));
         let servers: Vec<PartId> = servers.collect();
         match (cause.harm, &cause.parts[..]) {
             (Harm::Call, &[from, to]) if self.callers(to).contains(&from) => {
                 self.retry(&[from], to);
                 self.do_without(&[from], to);
             }
+            (Harm::FanOut, &[from, to]) => {
+                self.hedge(&[from], to, self.usual_us(&[from], to, Metric::P50))
+            }
             (Harm::Distance, &[from, to]) => {
-                let region = self.design.parts[from].get(Setting::Region);
+                let region = self.design.parts[from].get(Region);
                 let title = format!("Move {} to the region of {}", self.name(to), self.name(from));
-                self.add(
-                    title,
-                    self.of_part(to, &[(Setting::Region, region)]),
-                    Some("Both then fail with that region.".into()),
-                );
+                self.add(title, self.of_part(to, &[(Region, region)])).caveat =
+                    Some("Both then fail with that region.".into());
             }
             (Harm::Retries, callers) => {
                 let calls = self.design.calls().into_iter().filter(|it| callers.contains(&it.from));
                 let calls: Vec<_> = calls
-                    .filter(|it| self.design.call_setting(it.from, it.to, Setting::Attempts) > 1)
+                    .filter(|it| self.design.call_setting(it.from, it.to, Attempts) > 1)
                     .collect();
                 for (title, setting) in [
-                    ("Give the retries a budget", Setting::RetryBudget),
-                    ("Add circuit breakers where calls are retried", Setting::Breaker),
+                    ("Give the retries a budget", RetryBudget),
+                    ("Add circuit breakers where calls are retried", Breaker),
                 ] {
                     let changes =
                         calls.iter().map(|it| self.of_calls(&[it.from], it.to, &[(setting, 1)]));
-                    self.add(
-                        title.into(),
-                        changes.fold(Change::default(), |all, it| all.and(&it)),
-                        None,
-                    );
+                    self.add(title.into(), changes.fold(Change::default(), |all, it| all.and(&it)));
                 }
             }
             (harm, _) => servers.into_iter().for_each(|part| self.add_for_part(harm, part)),
@@ -204,16 +190,10 @@ impl Table<'_> {
             }
             Harm::Slowness => {
                 self.do_without(&callers, id);
-                let after_us = self.usual_us(&callers, id, 2);
-                let title = format!("Hedge calls to {name} after {}", duration_text(after_us));
-                self.add(
-                    title,
-                    self.of_calls(&callers, id, &[(Setting::HedgeAfter, after_us)]),
-                    None,
-                );
+                self.hedge(&callers, id, self.usual_us(&callers, id, Metric::P95));
                 let title = format!("Send calls to the least busy instance of {name}");
-                if part.get(Setting::Instances) > 1 {
-                    self.add(title, self.of_calls(&callers, id, &[(Setting::Policy, 2)]), None);
+                if part.get(Instances) > 1 {
+                    self.add(title, self.of_calls(&callers, id, &[(Policy, 2)]));
                 }
                 self.add_capacity(id);
             }
@@ -228,11 +208,10 @@ impl Table<'_> {
                     .of(name, Metric::Load)
                     .max(self.seen.whole.of(name, Metric::Load));
                 let limit = (load.unwrap_or(0) * 3 / 2).next_multiple_of(10);
-                if part.is_on(Setting::RateLimit) {
+                if part.is_on(RateLimit) {
                     self.add(
                         format!("Raise the rate limit of {name} to {limit}/s"),
-                        self.of_part(id, &[(Setting::RateLimit, limit)]),
-                        None,
+                        self.of_part(id, &[(RateLimit, limit)]),
                     );
                 }
                 self.combine(&callers, id);
@@ -242,52 +221,48 @@ impl Table<'_> {
             Harm::Overload => {
                 self.add_capacity(id);
                 self.combine(&callers, id);
-                if Setting::ShedAfter.applies_to(part.kind) {
-                    let wait_us = rounded_up(4 * part.get(Setting::Time).max(10_000));
+                if ShedAfter.applies_to(part.kind) {
+                    let wait_us = rounded_up(4 * part.get(Time).max(10_000));
                     let title = format!(
                         "Shed requests that have waited {} at {name}",
                         duration_text(wait_us)
                     );
-                    self.add(title, self.of_part(id, &[(Setting::ShedAfter, wait_us)]), None);
+                    self.add(title, self.of_part(id, &[(ShedAfter, wait_us)]));
                 }
-                if Setting::Blocking.applies_to(part.kind) {
+                if Blocking.applies_to(part.kind) {
                     self.add(
                         format!("Free the workers of {name} while they wait for calls"),
-                        self.of_part(id, &[(Setting::Blocking, 0)]),
-                        None,
+                        self.of_part(id, &[(Blocking, 0)]),
                     );
                 }
             }
             Harm::Contention => {
-                let change = self.of_calls(&callers, id, &[(Setting::Attempts, 4)]);
-                self.add(format!("Try {name} up to 4 times"), change, None);
+                let change = self.of_calls(&callers, id, &[(Attempts, 4)]);
+                self.add(format!("Try {name} up to 4 times"), change);
             }
             _ => {}
         }
     }
 
-    /// A round multiple of what a call to a part takes while all is well.
-    fn usual_us(&self, callers: &[PartId], to: PartId, times: u64) -> u64 {
-        let subjects = callers
+    /// A round time that is at least twice this percentile of the calls to a part, while all is well.
+    fn usual_us(&self, callers: &[PartId], to: PartId, percentile: Metric) -> u64 {
+        let calls = callers
             .iter()
             .flat_map(|&from| [Subject::Call(from, to), Subject::ReplicaCall(from, to)]);
-        let medians = subjects
-            .filter_map(|it| self.seen.opening.of(&self.design.subject_name(it), Metric::P95));
-        rounded_up(
-            times
-                * medians
-                    .max()
-                    .unwrap_or(0)
-                    .max(self.design.parts[to].get(Setting::Time))
-                    .max(2_000),
-        )
+        let times =
+            calls.filter_map(|it| self.seen.opening.of(&self.design.subject_name(it), percentile));
+        rounded_up(2 * times.fold(self.design.parts[to].get(Time).max(2_000), u64::max))
     }
 
     /// A timeout that leaves time for more attempts, if that is shorter than the present one.
     fn quick_timeout(&self, callers: &[PartId], to: PartId) -> u64 {
-        let present =
-            callers.iter().map(|from| self.design.call_setting(*from, to, Setting::Timeout));
-        present.fold(self.usual_us(callers, to, 2), u64::min)
+        let present = callers.iter().map(|from| self.design.call_setting(*from, to, Timeout));
+        present.fold(self.usual_us(callers, to, Metric::P95), u64::min)
+    }
+
+    fn hedge(&mut self, callers: &[PartId], to: PartId, after_us: u64) {
+        let title = format!("Hedge calls to {} after {}", self.name(to), duration_text(after_us));
+        self.add(title, self.of_calls(callers, to, &[(HedgeAfter, after_us)]));
     }
 
     fn retry(&mut self, callers: &[PartId], to: PartId) {
@@ -297,11 +272,7 @@ impl Table<'_> {
             self.name(to),
             duration_text(timeout_us)
         );
-        self.add(
-            title,
-            self.of_calls(callers, to, &[(Setting::Attempts, 4), (Setting::Timeout, timeout_us)]),
-            None,
-        );
+        self.add(title, self.of_calls(callers, to, &[(Attempts, 4), (Timeout, timeout_us)]));
     }
 
     fn do_without(&mut self, callers: &[PartId], to: PartId) {
@@ -311,22 +282,14 @@ impl Table<'_> {
             "Give up on {name} after {}, with a circuit breaker",
             duration_text(timeout_us)
         );
-        self.add(
-            title,
-            self.of_calls(callers, to, &[(Setting::Timeout, timeout_us), (Setting::Breaker, 1)]),
-            None,
-        );
+        self.add(title, self.of_calls(callers, to, &[(Timeout, timeout_us), (Breaker, 1)]));
         if design.parts[to].kind != PartKind::Cache
             && callers.iter().all(|it| is_extra(design, *it, to))
         {
             let title =
                 format!("Make {name} optional, with a timeout of {}", duration_text(timeout_us));
-            let change = self.of_calls(
-                callers,
-                to,
-                &[(Setting::Timeout, timeout_us), (Setting::Required, 0)],
-            );
-            self.add(title, change, None);
+            let change = self.of_calls(callers, to, &[(Timeout, timeout_us), (Required, 0)]);
+            self.add(title, change);
         }
     }
 
@@ -338,14 +301,14 @@ impl Table<'_> {
             .filter(|it| it.to == worker && design.parts[it.from].kind == PartKind::Queue)
         {
             let after_us = self
-                .usual_us(&[queue.from], worker, 2)
-                .min(design.parts[queue.from].get(Setting::RedeliverAfter));
+                .usual_us(&[queue.from], worker, Metric::P95)
+                .min(design.parts[queue.from].get(RedeliverAfter));
             let title = format!(
                 "Deliver the messages of {} again after {}",
                 self.name(queue.from),
                 duration_text(after_us)
             );
-            self.add(title, self.of_part(queue.from, &[(Setting::RedeliverAfter, after_us)]), None);
+            self.add(title, self.of_part(queue.from, &[(RedeliverAfter, after_us)]));
         }
     }
 
@@ -353,8 +316,7 @@ impl Table<'_> {
         if Verb::Get.applies_to(self.design.parts[to].kind) {
             self.add(
                 format!("Combine equal reads of {}", self.name(to)),
-                self.of_calls(callers, to, &[(Setting::Combine, 1)]),
-                None,
+                self.of_calls(callers, to, &[(Combine, 1)]),
             );
         }
     }
@@ -362,15 +324,7 @@ impl Table<'_> {
     /// Lets callers get around a dead machine.
     fn guarded(&self, callers: &[PartId], to: PartId) -> Change {
         let timeout_us = self.quick_timeout(callers, to);
-        self.of_calls(
-            callers,
-            to,
-            &[
-                (Setting::HealthCheck, 100_000),
-                (Setting::Attempts, 2),
-                (Setting::Timeout, timeout_us),
-            ],
-        )
+        self.of_calls(callers, to, &[(HealthCheck, 100_000), (Attempts, 2), (Timeout, timeout_us)])
     }
 
     fn add_spare(&mut self, id: PartId, callers: &[PartId]) {
@@ -378,61 +332,46 @@ impl Table<'_> {
         let name = &part.name;
         match part.kind {
             PartKind::Database => {
-                let mut change = self.of_part(
-                    id,
-                    &[
-                        (Setting::Replicas, part.get(Setting::Replicas).max(1)),
-                        (Setting::Failover, 1),
-                    ],
-                );
-                if !part.is_on(Setting::Replicas) {
+                let mut change =
+                    self.of_part(id, &[(Replicas, part.get(Replicas).max(1)), (Failover, 1)]);
+                if !part.is_on(Replicas) {
                     change = change.read_from(design, id, false);
                 }
-                let synchronous =
-                    change.clone().and(&self.of_part(id, &[(Setting::Replication, 1)]));
+                let synchronous = change.clone().and(&self.of_part(id, &[(Replication, 1)]));
                 if !part.has_controller() {
                     self.add(
                         format!("Fail over to a synchronous replica of {name}"),
                         synchronous,
-                        Some(format!("Writes then stop if the monitor of {name} fails.")),
-                    );
-                    self.add(format!("Fail over to a replica of {name}"), change, None);
-                } else if part.get(Setting::FailoverAfter) >= 400_000 {
-                    let sooner_us = part.get(Setting::FailoverAfter) / 4;
+                    )
+                    .caveat = Some(format!("Writes then stop if the monitor of {name} fails."));
+                    self.add(format!("Fail over to a replica of {name}"), change);
+                } else if part.get(FailoverAfter) >= 400_000 {
+                    let sooner_us = part.get(FailoverAfter) / 4;
                     let title = format!("Fail over after {}", duration_text(sooner_us));
-                    self.add(
-                        title,
-                        self.of_part(id, &[(Setting::FailoverAfter, sooner_us)]),
-                        Some("A short pause can then cause a failover.".into()),
-                    );
+                    self.add(title, self.of_part(id, &[(FailoverAfter, sooner_us)])).caveat =
+                        Some("A short pause can then cause a failover.".into());
                 }
             }
             PartKind::Cache | PartKind::Queue => {
-                let (copies, shards) =
-                    (part.get(Setting::Copies) + 1, 4 * part.get(Setting::Shards));
-                let change =
-                    self.of_part(id, &[(Setting::Copies, copies)]).and(&self.guarded(callers, id));
+                let (copies, shards) = (part.get(Copies) + 1, 4 * part.get(Shards));
+                let change = self.of_part(id, &[(Copies, copies)]).and(&self.guarded(callers, id));
                 self.add(
                     format!("Keep {copies} copies of {name}, with health checks and a retry"),
                     change,
-                    None,
                 );
                 if part.kind == PartKind::Cache {
                     self.add(
                         format!("Spread {name} over {shards} shards"),
-                        self.of_part(id, &[(Setting::Shards, shards)]),
-                        None,
+                        self.of_part(id, &[(Shards, shards)]),
                     );
                 }
             }
-            kind if Setting::Instances.applies_to(kind) => {
-                let change =
-                    self.of_part(id, &[(Setting::Instances, part.get(Setting::Instances) + 1)]);
+            kind if Instances.applies_to(kind) => {
+                let change = self.of_part(id, &[(Instances, part.get(Instances) + 1)]);
                 let more = if callers.is_empty() { "" } else { ", with health checks and a retry" };
                 self.add(
                     format!("Add an instance of {name}{more}"),
                     change.and(&self.guarded(callers, id)),
-                    None,
                 );
             }
             _ => {}
@@ -443,10 +382,10 @@ impl Table<'_> {
         let (design, part) = (self.design, &self.design.parts[id]);
         let name = &part.name;
         let (setting, noun) = match part.kind {
-            PartKind::Database if reads_replicas(design, id) => (Setting::Replicas, "replicas"),
-            PartKind::Database | PartKind::Cache => (Setting::Shards, "shards"),
+            PartKind::Database if reads_replicas(design, id) => (Replicas, "replicas"),
+            PartKind::Database | PartKind::Cache => (Shards, "shards"),
             PartKind::Queue | PartKind::ThirdParty => return,
-            _ => (Setting::Instances, "instances"),
+            _ => (Instances, "instances"),
         };
         let mut smaller = None;
         for count in [2, 4]
@@ -454,15 +393,12 @@ impl Table<'_> {
             .into_iter()
             .filter(|it| *it <= setting.range().1)
         {
-            let proposal = Proposal::new(
-                format!("Run {count} {noun} of {name}"),
-                self.of_part(id, &[(setting, count)]),
-            );
-            let smaller = smaller.replace(proposal.change.clone());
-            self.proposals.push(Proposal { smaller, ..proposal });
+            let change = self.of_part(id, &[(setting, count)]);
+            let smaller = smaller.replace(change.clone());
+            self.add(format!("Run {count} {noun} of {name}"), change).smaller = smaller;
         }
-        let workers = (4 * part.get(Setting::Workers)).min(Setting::Workers.range().1);
-        let change = self.of_part(id, &[(Setting::Workers, workers)]);
-        self.add(format!("Give {name} {workers} workers"), change, None);
+        let workers = (4 * part.get(Workers)).min(Workers.range().1);
+        let change = self.of_part(id, &[(Workers, workers)]);
+        self.add(format!("Give {name} {workers} workers"), change);
     }
 }

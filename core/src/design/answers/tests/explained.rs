@@ -206,8 +206,8 @@ fn a_seat_that_is_sold_twice_shows_both_requests() {
     let expected = [
         "Request A reads that seats/156 is 1.",
         "Request B reads that seats/156 is 1.",
-        "Request A changes it to 0.",
-        "Request B changes it to 0.",
+        "Request A writes 0 to seats/156.",
+        "Request B writes 0 to seats/156.",
         "Two requests have both been sold seats/156.",
     ];
     assert_eq!(steps(&report), expected);

@@ -6,6 +6,7 @@ mod postponed;
 mod progressive;
 mod queueing;
 mod shortcuts;
+mod steady;
 
 use super::failures::{Effect, Recovery};
 use super::report::Found;

@@ -16,7 +16,7 @@ mod triggers;
 
 use super::change::Change;
 use super::goals::{self, Varied};
-use super::outlast::Outlast;
+use super::outlast::{Outlast, postponed_us};
 use super::report::{Found, Report, Table, list, listing, quoted};
 use super::source::{Role, Source};
 use super::trial::{Examined, Focus, Job, Observation};
@@ -172,8 +172,8 @@ impl Why {
     /// The job of a changed scenario, whose seed is `seed` higher.
     pub fn changed(&self, name: &str, change: &Change, seed: u32, case: &Case) -> Job {
         let scenario = change.scenario(&self.source, seed);
-        // What runs out does so with every seed.
-        let text = scenario.as_ref().ok().filter(|_| seed == 0);
+        // What runs out or builds up does so with every seed.
+        let text = scenario.as_ref().ok().filter(|_| seed == 0 && !change.edits.is_empty());
         let outlast = text.and_then(|text| self.outlast(text, case));
         let name = if seed == 0 { name.into() } else { format!("{name}, with another seed") };
         let job = Job::edited(&name, scenario, self.focus);
@@ -192,7 +192,7 @@ impl Why {
     fn outlast(&self, changed: &str, case: &Case) -> Option<Outlast> {
         let target = case.problems.iter().find(|it| it.error.is_none())?.targets.first()?;
         let changed = Source::new(changed).ok()?.design;
-        Outlast::of(&self.source.design, &changed, target.gauge.clone(), target.halfway())
+        Some(target.outlast(postponed_us(&self.source.design, &changed)))
     }
 
     pub fn describe(&self, case: &Case) -> Report {
@@ -246,7 +246,7 @@ impl Why {
             run: seen.whole.clone(),
             period_us: seen.focus_us,
             period: seen.focus.clone(),
-            problem: case.main_problem().map(Problem::clause),
+            problem: case.main_problem().map(|it| it.clause(seen)),
             causes,
         });
         report
@@ -259,7 +259,7 @@ impl Why {
             Some(damage) if !self.has_period() && problem.error.as_ref().is_some_and(is_damage) => {
                 damage.clone()
             }
-            _ => problem.clause(),
+            _ => problem.clause(own),
         }
     }
 
@@ -297,7 +297,7 @@ impl Why {
             if is_told { it.evidence.clone() } else { format!("{} {}", it.sentence, it.evidence) }
         });
         let other = case.problems.iter().skip(1).find(|it| it.error.is_none());
-        let other = other.map(|it| format!("Besides, {}.", it.clause()));
+        let other = other.map(|it| format!("Besides, {}.", it.clause(case.own)));
         let chance = search.last.as_ref().filter(|it| it.proofs.is_empty() && it.may_be_chance);
         let chance = chance.map(|_| {
             format!(

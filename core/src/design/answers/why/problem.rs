@@ -5,6 +5,7 @@ use crate::design::answers::SECOND_US;
 use crate::design::answers::gauge::{Cover, Gauge};
 use crate::design::answers::goals::asks_for_better;
 use crate::design::answers::measurements::subject_named;
+use crate::design::answers::outlast::Outlast;
 use crate::design::answers::source::{Role, Source};
 use crate::design::answers::trial::Observation;
 use crate::design::answers::verdicts::Status;
@@ -23,14 +24,12 @@ const PHASES_MAX: usize = 12;
 const PHASE_METRICS: [Metric; 4] =
     [Metric::Requests, Metric::Errors, Metric::ErrorRate, Metric::P95];
 /// Without a goal, users are taken to notice this share of failures, or this wait in a queue.
-const ERROR_RATE_PPM: u64 = 10_000;
+pub const ERROR_RATE_PPM: u64 = 10_000;
 const LAG_US: u64 = 2 * SECOND_US;
 /// With fewer requests, a phase's p95 is chance.
 const REQUESTS_MIN: u64 = 40;
 /// A count below this may be halved by chance.
 const COUNT_MIN: u64 = 30;
-/// A queue is growing if it gains this many requests in two seconds.
-const GROWTH_MIN: u64 = 5;
 
 /// What the runs of an inquiry measure.
 pub struct Gauges {
@@ -70,8 +69,6 @@ pub struct Problem {
     violated: Vec<String>,
     /// Whether it is the failures of one phase. The last guard is then on those of the whole run.
     can_move: bool,
-    /// If it is about failures, which a longer queue can postpone: how many wait in the last second.
-    backlog: Option<u64>,
     /// Whether it violates a goal.
     pub is_violation: bool,
     /// Whether so few requests show it that any change could remove it by chance.
@@ -214,8 +211,6 @@ impl Gauges {
             None => all,
         }));
         let can_move = movable.is_some();
-        let has_failures = targets.iter().any(|it| counts_failures(it.gauge.metric()));
-        let backlog = seen.intervals.last().map(|it| it.waiting).filter(|_| has_failures);
         let service = (!targets.is_empty()).then(|| Problem {
             is_rare: is_rare(&targets),
             targets,
@@ -224,7 +219,6 @@ impl Gauges {
             goals: goals.clone(),
             violated: violated.clone(),
             can_move,
-            backlog,
             is_violation,
         });
 
@@ -254,7 +248,6 @@ impl Gauges {
                 goals,
                 violated,
                 can_move: false,
-                backlog: None,
                 is_violation,
             }
         });
@@ -307,11 +300,6 @@ impl Gauges {
 fn violated_data(seen: &Observation) -> impl Iterator<Item = &String> {
     let checks = seen.goals.iter().filter(|it| CHECKS.contains(&&*it.goal));
     checks.filter(|it| it.status == Status::Violated).map(|it| &it.goal)
-}
-
-fn counts_failures(metric: Metric) -> bool {
-    use Metric::*;
-    matches!(metric, Availability | ErrorRate | Errors | Refused | Timeouts)
 }
 
 fn is_about_service(metric: Metric) -> bool {
@@ -392,13 +380,14 @@ impl Target {
         }
     }
 
-    /// A value that is half as bad as the observed one, or else its limit if that is worse.
-    pub fn halfway(&self) -> u64 {
-        match self.gauge.metric() {
+    /// What a change has to outlast. A short stretch shows the problem if it is half as bad as observed.
+    pub fn outlast(&self, postponed_us: Option<u64>) -> Outlast {
+        let bound = match self.gauge.metric() {
             Metric::Throughput => self.limit,
             _ if self.gauge.is_higher_better() => self.limit.min(self.observed.midpoint(1_000_000)),
             _ => self.limit.max(self.observed / 2),
-        }
+        };
+        Outlast { postponed_us, gauge: self.gauge.clone(), limit: self.limit, bound }
     }
 
     /// How much of its badness is left in another run, in percent.
@@ -427,10 +416,25 @@ impl Target {
         }
     }
 
-    /// What is wrong, as a clause.
-    pub fn clause(&self) -> String {
+    /// The failures of a phase as a clause, if they all fall into half of it or less.
+    fn burst(&self, own: &Observation) -> Option<String> {
+        let Cover::Between(from_us, to_us) = self.gauge.cover else { return None };
+        let failing = |second: &u64| own.intervals.get(*second as usize).map_or(0, |it| it.errors);
+        let seconds =
+            Vec::from_iter((from_us / SECOND_US..to_us / SECOND_US).filter(|it| failing(it) > 0));
+        let (first, last) = (*seconds.first()?, *seconds.last()? + 1);
+        let count: u64 = seconds.iter().map(failing).sum();
+        (self.goal.is_none()
+            && self.gauge.is_of_whole()
+            && 2 * (last - first) * SECOND_US <= to_us - from_us)
+            .then(|| format!("{count} requests fail from {first} s to {last} s"))
+    }
+
+    /// What is wrong in the run that has it, as a clause.
+    pub fn clause(&self, own: &Observation) -> String {
         let (gauge, when) = (&self.gauge, self.gauge.when());
         match gauge.metric() {
+            Metric::ErrorRate if let Some(burst) = self.burst(own) => burst,
             Metric::Availability | Metric::ErrorRate if gauge.is_of_whole() => {
                 format!("{} of requests fail{when}", gauge.text(self.badness(self.observed)))
             }
@@ -458,20 +462,7 @@ impl Problem {
     pub fn keeps_guards(&self, seen: &Observation) -> bool {
         seen.cut_short.is_none()
             && self.guards.iter().all(|it| it.is_met_in(seen))
-            && !self.has_growing_backlog(seen)
             && !seen.only_buys_time()
-    }
-
-    /// Whether another run ends with a longer queue that is still growing. Under the same load, its
-    /// requests would fail again once that is full.
-    fn has_growing_backlog(&self, seen: &Observation) -> bool {
-        let latest = seen.intervals.iter().rev().step_by(2).take(3);
-        let latest = Vec::from_iter(latest.map(|it| it.waiting));
-        self.backlog
-            .zip(latest.first())
-            .is_some_and(|(own, last)| *last > own * 3 / 2 + 2 * GROWTH_MIN)
-            && latest.len() > 1
-            && latest.array_windows().all(|&[one, next]| one >= next + GROWTH_MIN)
     }
 
     /// Whether a run misses any goal that the unchanged scenario meets.
@@ -532,8 +523,7 @@ impl Problem {
     /// Whether another run has about as many failures, only at another time.
     pub fn has_moved(&self, seen: &Observation) -> bool {
         self.can_move && self.guards.last().is_some_and(|it| it.relief(seen) < 50)
-            || self.has_growing_backlog(seen)
-            || seen.only_buys_time()
+            || seen.only_postpones()
     }
 
     /// Whether a run does not have it, at whatever price.
@@ -575,9 +565,9 @@ impl Problem {
     }
 
     /// What is wrong, as a clause.
-    pub fn clause(&self) -> String {
+    pub fn clause(&self, own: &Observation) -> String {
         match (&self.error, self.targets.first()) {
-            (None, Some(target)) => target.clause(),
+            (None, Some(target)) => target.clause(own),
             (error, _) => error
                 .as_ref()
                 .map(|it| it.statement.trim_end_matches('.').into())
@@ -589,7 +579,7 @@ impl Problem {
     pub fn outcome(&self, seen: &Observation) -> String {
         match (self.most_improved(seen), &seen.cut_short) {
             (_, Some(why)) => format!("the run {why}"),
-            _ if let Some(reprieve) = seen.reprieve.filter(|_| seen.only_buys_time()) => {
+            _ if let Some(reprieve) = seen.reprieve.as_ref().filter(|it| it.rules_out_cure()) => {
                 format!("it {}", reprieve.words())
             }
             (Some(target @ Target { gauge, observed, .. }), _) => match target.value(seen) {

@@ -1,7 +1,7 @@
 //! A step that fans out or is repeated as a suspect: it is tried as a single call. Many different
 //! calls to one part are tried in parallel.
 
-use super::suspects::{Round, Suspect};
+use super::suspects::{Harm, Round, Suspect};
 use crate::design::answers::change::Change;
 use crate::design::edit::{Join, StepChange};
 use crate::design::{Design, PartId, Stage, Step, TypeId, Verb};
@@ -120,6 +120,7 @@ fn suspect(
     ];
     let round = if calls >= MANY_CALLS { Round::Written } else { Round::Others };
     Some(Suspect {
+        harm: Harm::FanOut,
         suspicion: 2 + calls.ilog2(),
         remedy: Some(format!("Batch the {calls} calls from {caller} to {callee} into one")),
         caveat: Some(format!(

@@ -9,8 +9,7 @@
 //! and then the number of machines.
 //!
 //! An experiment is no cure if it makes more requests fail, and a setting is none if it breaks another
-//! goal. Two more changes only postpone failures that further load would show: one that ends with a
-//! longer queue which is still growing, and one whose longer time or larger buffer runs out later.
+//! goal, or if the problem comes back when the experiment is played on.
 
 use super::problem::Problem;
 use super::suspects::{Round, Suspect};
@@ -266,7 +265,7 @@ impl<'a> Search<'a> {
     }
 
     /// Whether a played experiment removes the problem with the scenario's own seed.
-    fn is_cure(&self, experiment: Experiment) -> bool {
+    pub fn is_cure(&self, experiment: Experiment) -> bool {
         let (problem, seen) = (&self.problem, &self.results[&experiment]);
         problem.is_absent(seen) && problem.least_left(seen) <= LEFT_MAX && self.is_fair(experiment)
     }

@@ -10,7 +10,9 @@ use crate::design::answers::SECOND_US;
 use crate::design::answers::change::{Change, lines_not_in};
 use crate::design::answers::report::quoted;
 use crate::design::answers::source::{Line, Role, Source};
-use crate::design::{Design, Metric, PartId, PartKind, Setting, Stage, Step, Subject, Unit};
+use crate::design::{
+    Design, Metric, Nature, PartId, PartKind, Setting, Stage, Step, Subject, Unit,
+};
 use crate::language::{Action, Kind};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -121,11 +123,6 @@ fn has_poison(source: &Source) -> bool {
         || source.lines(Role::Event).any(poisons)
 }
 
-fn counts_machines(setting: Setting) -> bool {
-    use Setting::*;
-    matches!(setting, Instances | MaxInstances | Shards | Replicas | Copies)
-}
-
 impl Knob {
     fn value(&self) -> u64 {
         self.written.unwrap_or(self.default)
@@ -149,7 +146,7 @@ impl Knob {
                 return regions.map(|it| it.0).collect();
             }
             _ if now == 0 && self.default == 0 => Vec::from_iter(self.when_on(evidence)),
-            _ if counts_machines(self.setting) || self.setting == Setting::Attempts => {
+            _ if self.setting.nature() == Nature::Machines || self.setting == Setting::Attempts => {
                 vec![3 * now]
             }
             _ => {
@@ -217,17 +214,16 @@ impl Knob {
     }
 
     fn round(&self, kind: PartKind, value: u64) -> Option<Round> {
-        use Setting::*;
         let given = |round| self.written.map(|_| round);
-        match self.setting {
+        match self.setting.nature() {
             // The distances between all regions are one suspect.
-            Latency => None,
-            Errors | Poison | Slowdown | Lag => given(Round::Conditions),
-            Time | P99 | Distribution | Price | Region => given(Round::Workload),
-            it if kind == PartKind::Users && !it.is_of_calls() => given(Round::Workload),
-            Workers | CrashAt => Some(Round::Capacity),
-            it if counts_machines(it) => Some(Round::Capacity),
-            it if kind == PartKind::ThirdParty && it != Idempotency => given(Round::Conditions),
+            _ if self.setting == Setting::Latency => None,
+            Nature::Condition => given(Round::Conditions),
+            Nature::Load | Nature::Work => given(Round::Workload),
+            Nature::Machines | Nature::MachineSize => Some(Round::Capacity),
+            _ if kind == PartKind::ThirdParty && self.setting != Setting::Idempotency => {
+                given(Round::Conditions)
+            }
             _ if self.is_taken_back_by(value) => Some(Round::Written),
             _ => Some(Round::Others),
         }
@@ -249,7 +245,7 @@ impl Knob {
                 _ => 3,
             },
             _ if self.written.is_some() => 2,
-            HedgeAfter | Blocking | Order | Shards | StartUp => 0,
+            HedgeAfter | Blocking | Order | Shards | Replicas | StartUp => 0,
             _ => 1,
         }
     }
@@ -302,7 +298,7 @@ impl Knob {
             let title = format!("Set “{word} {}” for {subject}", text(value));
             (format!("with “{}”", line(value)), title)
         };
-        if counts_machines(setting) || !setting.is_live() {
+        if setting.nature() == Nature::Machines || !setting.is_live() {
             let mut others = side_effects(source, &change)?;
             others.retain(|it| *it != line(value));
             if !others.is_empty() {

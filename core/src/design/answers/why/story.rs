@@ -1,7 +1,7 @@
 //! Puts the proofs into words: what happened, what is to blame, and what each experiment showed.
 
 use super::search::{Experiment, SEED_SHIFT, SEEDS, Search, run_id};
-use super::suspects::{Round, Suspect};
+use super::suspects::{Harm, Round, Suspect};
 use crate::design::answers::report::{Table, capitalised, list};
 use crate::design::{Design, Metric};
 use crate::diagram::duration_text;
@@ -69,21 +69,32 @@ impl<'a> Story<'a> {
         matches!(conditions(proof)[..], [own] if earlier.any(|it| it.parts == own.parts))
     }
 
-    /// The likeliest mistake in the design. It has several parts if none of them can be spared.
+    /// The likeliest mistake in the design. It has several parts if none of them can be spared. One that
+    /// does not cure the problem is outranked by a trigger that does.
     pub fn mistake(&self) -> Option<Vec<&'a Suspect>> {
-        // If a part slows down or its load rises, its usual time or load is not what is wrong.
         let circumstances = self.circumstances();
-        let is_unchanged = |usual: &Vec<&Suspect>| {
-            usual.iter().any(|it| circumstances.iter().all(|other| other.parts != it.parts))
+        let first = |rounds| {
+            self.proofs
+                .iter()
+                .map(|it| (*it, self.members(*it, &rounds)))
+                .find(|it| !it.1.is_empty())
         };
-        let named = self.first_of(CHOICES).or_else(|| self.first_of(Round::Times..=Round::Times));
-        // What the author has changed during the run is likelier than what they have never touched,
-        // or than a time that was no problem before.
-        let is_outranked = |named: &Vec<&Suspect>| {
-            named.iter().all(|it| it.is_default || it.round >= Round::Workload)
-                && circumstances.iter().any(|it| it.is_reconfiguration())
-        };
-        named.filter(|it| (it[0].round < Round::Workload || is_unchanged(it)) && !is_outranked(it))
+        let (proof, named) = first(CHOICES).or_else(|| first(Round::Times..=Round::Times))?;
+        let is_trigger =
+            |it: &&Experiment| self.search.members(**it).all(|it| it.round == Round::Triggers);
+        let is_undone = self.proofs.iter().filter(is_trigger).any(|it| self.search.is_cure(*it));
+        let is_usual_work = named[0].round >= Round::Workload;
+        let is_untouched = named.iter().all(|it| it.is_default || it.round >= Round::Workload);
+        let has = |is_meant: fn(&Suspect) -> bool| circumstances.iter().any(|it| is_meant(it));
+        // The load, the time of work and the default machines were no problem before.
+        let was_fine = named[0].round == Round::Workload && is_undone
+            || is_usual_work
+                && named.iter().all(|it| circumstances.iter().any(|other| other.parts == it.parts))
+            || is_untouched && has(Suspect::is_reconfiguration)
+            || is_untouched
+                && named[0].round == Round::Capacity
+                && has(|it| it.harm == Harm::Slowness && it.time_us.is_some());
+        (!was_fine && (self.search.is_cure(proof) || !is_undone)).then_some(named)
     }
 
     /// Whether a proof only shows another way to remove the problem.
@@ -170,7 +181,7 @@ impl<'a> Story<'a> {
             .filter(|it| (1..=self.search.suspects.len()).contains(&(**it as usize)));
         let postponed = alone.filter_map(|run| {
             let seen = self.search.results.get(run).filter(|it| it.only_buys_time())?;
-            self.search.problem.is_gone(seen).then_some((run, seen.reprieve?))
+            self.search.problem.is_gone(seen).then_some((run, seen.reprieve.as_ref()?))
         });
         let (run, reprieve) = postponed.min_by_key(|it| it.0)?;
         let experiment = capitalised(&experiment(self.search, *run));

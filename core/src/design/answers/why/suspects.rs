@@ -84,6 +84,8 @@ pub enum Harm {
     Contention,
     /// Its parts are the two ends of a call.
     Call,
+    /// The same, if a request makes many such calls and waits for the slowest.
+    FanOut,
     Retries,
     Other,
 }

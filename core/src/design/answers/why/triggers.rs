@@ -4,7 +4,7 @@ use super::suspects::{Harm, Round, Suspect};
 use crate::design::answers::change::Change;
 use crate::design::answers::report::quoted;
 use crate::design::answers::source::{Line, Role as LineRole, Source};
-use crate::design::{Design, PartId, PartKind, Setting, Unit};
+use crate::design::{Design, Nature, PartId, PartKind, Setting, Unit};
 use crate::diagram::duration_text;
 use crate::language::design_lines::Assignment;
 use crate::language::{Action, DiskFault, Kind, LinkSetting, NodeName, Selector};
@@ -178,16 +178,10 @@ fn suspect(design: &Design, group: &Group) -> Suspect {
 
 /// Whether the design's author chooses this, unlike its load, or how well a part is doing.
 fn is_choice(design: &Design, change: &Assignment) -> bool {
-    use Setting::*;
     let kind = design.part_named(&change.target.part.text).map(|it| design.parts[it].kind);
-    let is_outside =
-        matches!(kind, Some(PartKind::Users | PartKind::ThirdParty | PartKind::Region));
-    change.setting.is_of_calls()
-        || !is_outside
-            && !matches!(
-                change.setting,
-                Time | P99 | Distribution | Slowdown | Errors | Poison | Lag
-            )
+    let is_given =
+        matches!(change.setting.nature(), Nature::Load | Nature::Work | Nature::Condition);
+    !is_given && kind != Some(PartKind::ThirdParty)
 }
 
 fn value_before(design: &Design, change: &Assignment) -> u64 {

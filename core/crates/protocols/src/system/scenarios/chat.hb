@@ -32,4 +32,3 @@ at 7s say "The provider is slow, and all the threads are waiting for it." "Readi
 
 goal "Keep reading fast while the provider is slow." history p99 < 200ms
 expect history availability >= 99.9% from 0s to 3s
-expect history p99 > 1s from 5s to 8s

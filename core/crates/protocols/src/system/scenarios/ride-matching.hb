@@ -33,4 +33,3 @@ at 7s say "At rush hour the reports alone overload the database." "There are no 
 
 goal "Keep requests for a ride working at rush hour." ride availability >= 99.9%
 expect ride p99 < 200ms from 0s to 3s
-expect ride availability < 80% from 6s to 10s

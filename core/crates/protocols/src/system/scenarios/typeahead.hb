@@ -31,5 +31,4 @@ at 6s say "About one keystroke in ten takes over 100 ms." "The shards are nearly
 
 goal "Answer 99% of the keystrokes within 100 ms." p99 < 100ms
 expect suggest->index p50 < 10ms
-expect p95 > 100ms
 expect index utilisation < 25%

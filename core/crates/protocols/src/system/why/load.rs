@@ -76,11 +76,41 @@ fn demand_text(survey: &Survey, tier: Tier) -> String {
     }
 }
 
-/// A tier's capacity against its load, in a sentence. Callers that wait for a saturated tier send it no
-/// more than it serves, and those two figures would then seem to say that it keeps up.
+/// The requests per second that would reach a tier if no caller on the way were saturated. A caller
+/// whose workers all wait passes on only as many as it can finish.
+fn unhindered_load(survey: &Survey, tier: Tier, known: &mut [Option<u64>]) -> u64 {
+    if let Some(load) = known[tier.part] {
+        return load;
+    }
+    let mut load = survey.get(tier, Metric::Load);
+    known[tier.part] = Some(load);
+    for link in
+        survey.plan.links.iter().filter(|it| it.to == tier.part && survey.callee(it) == tier)
+    {
+        let caller = Tier::of(link.from);
+        let arriving = survey.get(caller, Metric::Load);
+        let limit = capacity(survey, caller).filter(|_| is_saturated(survey, caller));
+        let passed = limit.map_or(arriving, |it| it.min(arriving));
+        let held_back = unhindered_load(survey, caller, known) - passed;
+        load += (survey.get(link, Metric::Load) * held_back).checked_div(passed).unwrap_or(0);
+    }
+    *known[tier.part].insert(load)
+}
+
+/// A tier's capacity against the demand for it, in a sentence or two.
 pub fn supply(survey: &Survey, tier: Tier) -> String {
     let (offered, waiting) =
         (survey.get(tier, Metric::Load), survey.get(tier, Metric::QueueLength));
+    let wanted = unhindered_load(survey, tier, &mut alloc::vec![None; survey.design.parts.len()]);
+    if let Some(capacity) = capacity(survey, tier).filter(|it| 10 * wanted > 11 * offered.max(*it))
+    {
+        let [capacity, wanted, offered] = [capacity, wanted, offered].map(thousands);
+        return format!(
+            "{} can serve {capacity}/s, but the demand is {wanted}/s. Only {offered}/s reach it, \
+             because its callers are saturated too.",
+            survey.name(tier)
+        );
+    }
     if is_saturated(survey, tier) && capacity(survey, tier) >= Some(offered) {
         let (name, busy) = (survey.name(tier), percent(survey.get(tier, Metric::Utilisation)));
         let queue = match waiting {
@@ -253,11 +283,12 @@ fn is_storm(survey: &Survey, tier: Tier) -> bool {
 
 /// How a tier is saturated by its own work, as a clause.
 pub fn saturation(survey: &Survey, tier: Tier) -> String {
-    let (name, offered) = (survey.name(tier), survey.get(tier, Metric::Load));
+    let name = survey.name(tier);
+    let wanted = unhindered_load(survey, tier, &mut alloc::vec![None; survey.design.parts.len()]);
     match hot_shard(survey, tier) {
         Some((node, _)) => format!("{name} has a hot shard, {}", survey.plan.node_name(node)),
         None if is_storm(survey, tier) => format!("a retry storm keeps {name} overloaded"),
-        None if capacity(survey, tier).is_some_and(|it| 10 * offered < 9 * it) => {
+        None if capacity(survey, tier).is_some_and(|it| 10 * wanted < 9 * it) => {
             format!("{name} is still working off its queue")
         }
         None => format!("{name} is overloaded"),

@@ -27,6 +27,8 @@ use happens_before_sim::measure::{INTERVALS, SAMPLE_US};
 
 /// Averages over a longer time would hide a ramp or a recovery.
 const PHASE_MAX_US: u64 = secs(5);
+/// A long time without a change has no more phases than this. The worst of very many would be chance.
+const PHASES_MAX: u64 = 12;
 
 /// A cause.
 struct Explanation {
@@ -75,8 +77,9 @@ pub fn diagnose(view: &View, period: Period) -> Option<Diagnosis> {
         changes.filter(|it| (from_us..to_us).contains(it)).chain([from_us, to_us]).collect();
     ends.order();
     let phases = ends.array_windows().flat_map(|&[one, next]| {
-        let starts = (one..next).step_by(PHASE_MAX_US as usize);
-        starts.map(move |start_us| survey(start_us, next.min(start_us + PHASE_MAX_US)))
+        let length_us = (next - one).div_ceil(PHASES_MAX).max(1).next_multiple_of(PHASE_MAX_US);
+        let starts = (one..next).step_by(length_us as usize);
+        starts.map(move |start_us| survey(start_us, next.min(start_us + length_us)))
     });
     let mut phases: Vec<_> = phases.map(|phase| (severity(&phase), phase)).collect();
     if period == Period::Recent {

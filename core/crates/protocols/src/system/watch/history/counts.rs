@@ -20,14 +20,21 @@ pub(super) fn race(story: &mut Story, anomaly: &Anomaly, key: u32) -> Ending {
     let letters = if is_swapped { ['B', 'A'] } else { ['A', 'B'] };
     let mut lanes = [0; 2];
     for index in if is_swapped { [1, 0] } else { [0, 1] } {
-        let Some(write @ (_, Entry { node, count, .. })) = writes[index] else { continue };
+        let Some(write @ (_, Entry { node, count, change, .. })) = writes[index] else { continue };
         let who = format!("Request {}", letters[index]);
         let (lane, node) = (story.request_lane(index as u16, &who), story.lane(node));
         if let Some((moment, read)) = reads[index] {
             story.arrows.push(((node, moment), (lane, Some(moment)), format!("{}", read.count)));
             story.step(moment, lane, format!("{who} reads that {name} is {}.", read.count));
         }
-        story.step_from(lane, write, &format!("{count}"), format!("{who} changes it to {count}."));
+        let text = match reads[index] {
+            Some(_) => format!("{who} writes {count} to {name}."),
+            None => format!(
+                "{who} changes {name} from {} to {count}.",
+                count.saturating_sub(change.into())
+            ),
+        };
+        story.step_from(lane, write, &format!("{count}"), text);
         lanes[index] = lane;
     }
     let explanation =
@@ -71,6 +78,7 @@ fn explain(
         has_changed.is_some_and(|(moment, _)| moment > first.0) || first.1.node != second.1.node;
     is_new.then(|| {
         story.add_promotion(second.1.node, first);
-        format!("{} did not have the first change.", story.name(second.1.node))
+        let [old, new] = [first, second].map(|it| story.name(it.1.node));
+        format!("{new} took over without a change of the count that {old} had made.")
     })
 }
