@@ -14,6 +14,7 @@ mod maelstrom;
 mod open;
 mod output;
 mod protocol_names;
+mod steps;
 mod stored;
 mod stored_names;
 mod stored_scenarios;

@@ -6,7 +6,7 @@ use happens_before::diagram::{CauseStep, Causes};
 use happens_before::explore::random_text_of;
 use happens_before::export::{Still, describe, still};
 use happens_before::protocols::DECLARATIONS;
-use happens_before::run::{Run, compare, seconds};
+use happens_before::run::Run;
 use happens_before::world::TraceEventKind;
 
 fn played(text: &str) -> Run {
@@ -157,46 +157,6 @@ fn a_needless_fault_is_no_step_even_if_the_explanation_cites_it() {
     let run = played(&format!("{}\nat 0s step n1 by 1us\n", scenario("later-but-unknown")));
     let all = sentences(run.causes().unwrap());
     assert!(all.iter().all(|it| !it.contains("1us")), "{all:#?}");
-}
-
-/// Measures how often the steps show the bug, and the instants that the explanation cites. The truth
-/// about the bug is where the run parts from a second one without it.
-#[test]
-#[ignore = "long"]
-fn the_steps_are_relevant() {
-    let (mut bugs, mut named, mut parted, mut instants, mut shown) = (0, 0, 0, 0, 0);
-    for entry in violating(1) {
-        let run = played(entry.text);
-        let (Some(causes), Some((violation, cause))) = (run.causes(), run.violation()) else {
-            continue;
-        };
-        let words = cause.sentence.split(" at ").skip(1).filter_map(|it| it.split_once(" s"));
-        for time in
-            words.map(|it| format!("{} s", it.0)).filter(|it| it.len() < 10 && it.contains('.'))
-        {
-            let is_step = causes.steps.iter().any(|it| seconds(it.time_us) == time);
-            (instants, shown) = (instants + 1, shown + usize::from(is_step));
-            if !is_step {
-                println!("{}: no step at {time}", entry.name);
-            }
-        }
-        let [bug] = run.parsed().bugs() else { continue };
-        let parting =
-            compare(&run, &played(&run.without_bug(bug))).filter(|it| it.time <= violation.time_us);
-        let step = causes.steps.iter().find(|it| names_the_bug(it));
-        let is_parting =
-            parting.is_some_and(|it| causes.steps.iter().any(|step| step.time_us == it.time));
-        if step.is_none() {
-            println!("{}: no step names the bug", entry.name);
-        }
-        (bugs, named, parted) =
-            (bugs + 1, named + usize::from(step.is_some()), parted + usize::from(is_parting));
-    }
-    println!(
-        "Of {bugs} bugs, a step names {named}, and {parted} have a step where the events first differ."
-    );
-    println!("{shown} of {instants} cited instants are steps.");
-    assert!(named * 100 >= bugs * 90 && shown * 100 >= instants * 95);
 }
 
 /// Also plants a clock step that is undone at once. It may be listed only if it is necessary.
