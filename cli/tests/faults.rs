@@ -63,6 +63,7 @@ const SLOW_FILES: &[&str] = &[
     "crdt-ten-minutes.hb",
     "causal-store-long.hb",
     "wal-long.hb",
+    "payments-queue.hb",
     "design-cache-errors.hb",
     "design-capacity-cold-cache.hb",
     "design-rare-payment.hb",

@@ -64,7 +64,7 @@ test("a failing seed is found, its run is shrunk and opened, and undo restores t
   const small = await scenario(page);
   expect(small).toContain("expect violated");
   expect(faults(small)).toBeLessThan(faults(BROKEN));
-  await expect(page.locator(".toast")).toContainText(/shrunk from 13 to \d+/);
+  await expect(page.locator(".toast")).toContainText(/shrunk from 13 lines.* to \d+ lines/);
   await page.locator(".toast").getByRole("button", { name: "Undo" }).click();
   expect(await scenario(page)).toBe(BROKEN);
 });

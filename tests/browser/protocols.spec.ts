@@ -89,11 +89,11 @@ test("Compare judges a line that fails late, and names those that it leaves out"
   const dialog = page.getByRole("dialog", { name: "Compare" });
   const verdicts = dialog.getByRole("row", { name: /^Checks/ }).getByRole("cell");
   await expect(verdicts).toHaveText([/1 violated/, /1 violated/]);
-  await dialog.getByText("Lines of the scenario that are not played or judged").click();
+  await dialog.getByText("Lines of the scenario that are not judged").click();
   await expect(dialog.getByText("“expect leader”")).toBeVisible();
 });
 
-test("a protocol that cannot play one of the faults does not pass", async ({ page }) => {
+test("a protocol that cannot play one of the faults gets no figures", async ({ page }) => {
   const text =
     "protocol raft\nclient c1 every 200ms put x\nset pre-vote on\nat 500ms cut n2->n1 stored\nend 1s\n# compare: multipaxos\n";
   await openPage(page);
@@ -101,8 +101,10 @@ test("a protocol that cannot play one of the faults does not pass", async ({ pag
   await chooseFromMore(page, "Compare");
   const dialog = page.getByRole("dialog", { name: "Compare" });
   const verdicts = dialog.getByRole("row", { name: /^Checks/ }).getByRole("cell");
-  await expect(verdicts).toHaveText([/hold|pass/, "unknown"]);
-  await expect(dialog).toContainText("cannot play “at 500ms cut n2->n1 stored”.");
+  await expect(dialog).toContainText(
+    /No figures for Multi-Paxos.*could not apply “at 500ms cut n2->n1 stored”/,
+  );
+  await expect(verdicts).toHaveText([/hold|pass/]);
 });
 
 test("Compare starts with the protocols that the scenario names @long", async ({ page }) => {

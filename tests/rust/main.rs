@@ -11,6 +11,7 @@ mod bugs;
 mod calm;
 mod causality;
 mod causes;
+mod costs;
 mod designs;
 mod evidence;
 mod exports;

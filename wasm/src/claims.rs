@@ -84,6 +84,15 @@ impl Engine {
         object(&views)
     }
 
+    /// What this run could not apply of the `original`, once it has ended.
+    ///
+    /// # Errors
+    /// The mistakes in the original.
+    pub fn not_applied(&self, original: &str) -> Result<JsValue, JsValue> {
+        let original = parse(original, DECLARATIONS).map_err(|wrong| diagnostics(&wrong))?;
+        Ok(object(&self.run.not_applied(&original)))
+    }
+
     /// What a comparison of protocols judges in this run of the `original`, once it has ended.
     ///
     /// # Errors

@@ -230,8 +230,10 @@ export interface Engine extends Watching, Partial<Designing> {
   network_menu(): Choice[];
   /** The length of the run that answers a question, while the user looks at this time. */
   length_covering(shown: number): number;
-  /** What a comparison of protocols judges in this run of the `original`, once it has ended. */
   conclusion(): ClaimsView["conclusion"];
+  /** The faults and requests of the `original` that this run has not had, once it has ended. */
+  not_applied(original: string): string[];
+  /** What a comparison of protocols judges in this run of the `original`, once it has ended. */
   claims_in_comparison(original: string): ClaimsView;
   /** The scenario with its `chaos` line replaced by `line`, or removed if `line` is omitted. */
   with_chaos(line?: string): string;

@@ -52,6 +52,7 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   length_covering: refuse,
   conclusion: refuse,
   claims_in_comparison: refuse,
+  not_applied: refuse,
   with_chaos: refuse,
   with_chaos_frozen: () => undefined,
   chaos_kinds: () => [],

@@ -5,7 +5,7 @@ use crate::search::partition;
 use crate::search::seeds::{Seeds, seeds};
 use crate::shared::errors;
 use crate::shared::input;
-use crate::shared::output::{counted, note, out, print_json};
+use crate::shared::output::{counted, note, out, plain, print_json};
 use crate::shared::play;
 use crate::shared::protocol_names;
 use crate::shared::status::{Judged, Status};
@@ -103,7 +103,7 @@ pub fn run(arguments: &Arguments) -> Judged {
     let mut claims = Claims::default();
     comparison.claims.into_iter().for_each(|own| claims.append(own));
     let columns = comparison.columns;
-    for column in columns.iter().filter(|column| column.unknown > 0) {
+    for column in columns.iter().filter(|it| it.unknown > 0 && it.not_applied.is_empty()) {
         let (title, runs) = (&column.title, counted(u64::from(column.unknown), "run"));
         match first_limit(&text, &column.protocol, &seeds) {
             Some(limit) => eprintln!(
@@ -126,6 +126,8 @@ pub fn run(arguments: &Arguments) -> Judged {
             other.unwrap_or_default()
         );
     }
+    let without_figures = columns.iter().filter(|it| it.counted_runs == 0).map(|it| &it.protocol);
+    let without_figures = Vec::from_iter(without_figures.chain(&without_operations).cloned());
     if columns.len() == without_operations.len() {
         claims.doubt("no protocol takes the scenario's operations");
     }
@@ -137,8 +139,8 @@ pub fn run(arguments: &Arguments) -> Judged {
             partition,
         });
     } else {
-        let costs = table(&columns, &without_operations);
-        out!("{costs}{}", partition::table(&partition, &without_operations));
+        let costs = table(&columns, &without_figures);
+        out!("{costs}{}", partition::table(&partition, &without_figures));
     }
     let lines: Claims = claims.iter().filter(|it| it.kind != ClaimKind::Check).cloned().collect();
     for clause in lines.clauses(ClaimStatus::NotJudged) {
@@ -180,8 +182,10 @@ fn meant_command(Arguments { file, other, .. }: &Arguments) -> Option<String> {
     others.first()?;
     let names: Vec<&str> = first.iter().chain(&others).map(|it| it.name).collect();
     let fits = |entry: &&Entry| {
-        let runs =
-            |run: &Run, name| run.switched(name).is_ok() && !takes_no_operation(entry.text, name);
+        let runs = |run: &Run, name| {
+            let switched = Comparison::run(run, name, run.parsed().seed());
+            switched.is_ok_and(|it| it.not_applied(run.parsed()).is_empty())
+        };
         Run::new(entry.text).is_ok_and(|run| names.iter().all(|name| runs(&run, name)))
     };
     let scenario = match first {
@@ -262,7 +266,7 @@ fn milliseconds(us: u64) -> String {
     format!("{:.1} ms", us as f64 / 1_000.0)
 }
 
-fn table(columns: &[Column], without_operations: &[String]) -> String {
+fn table(columns: &[Column], without_figures: &[String]) -> String {
     let mut out = format!("{:<31}", "");
     for column in columns {
         let _ = write!(out, " {:>17}", column.title);
@@ -271,11 +275,20 @@ fn table(columns: &[Column], without_operations: &[String]) -> String {
     for (heading, cell) in ROWS {
         let _ = write!(out, "{heading:<31}");
         for column in columns {
-            let is_idle = without_operations.contains(&column.protocol);
+            let is_idle = without_figures.contains(&column.protocol);
             let _ =
                 write!(out, "{:>18}", if is_idle { NO_FIGURE.to_string() } else { cell(column) });
         }
         out.push('\n');
+    }
+    for Column { title, not_applied, .. } in columns {
+        for clause in not_applied {
+            let _ = writeln!(out, "{title} could not apply {}", plain(clause));
+        }
+    }
+    if let Some(column) = columns.iter().find(|it| (1..it.runs).contains(&it.counted_runs)) {
+        let seeds = counted(column.counted_runs.into(), "seed");
+        let _ = writeln!(out, "the figures cover the {seeds} with which everything was applied");
     }
     for column in columns.iter().filter(|column| column.aside > 0) {
         let Column { title, aside, .. } = column;

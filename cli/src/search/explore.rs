@@ -175,9 +175,13 @@ pub fn run(arguments: &Arguments) -> Judged {
         out!("{text}");
         return Ok(claims);
     };
-    let (before, after, faults) = small.lines;
+    let drawn = match small.before.drawn {
+        0 => String::new(),
+        count => format!(" and {}", counted(count as u64, "random action")),
+    };
+    let (before, after, faults) = (small.before.lines, small.now.lines, small.now.faults);
     eprintln!(
-        "“{}” is violated; shrunk from {before} lines to {after} (faults: {faults})",
+        "“{}” is violated; shrunk from {before} lines{drawn} to {after} lines (faults: {faults})",
         small.check
     );
     print_link(&small.text, small.time_us);

@@ -1,7 +1,7 @@
 //! Shrinks a failing scenario on several threads. The library decides what to try.
 
 use crate::shared::guests;
-use happens_before::explore::{Hit, Progress, Proposal, Shrink, ShrinkError};
+use happens_before::explore::{Hit, Progress, Proposal, Shrink, ShrinkError, Size};
 use happens_before::protocols::PROTOCOLS;
 use happens_before_maelstrom::Shrinker;
 use happens_before_test::parallel;
@@ -13,8 +13,8 @@ pub struct Small {
     pub check: String,
     /// When it is violated.
     pub time_us: u64,
-    /// The number of lines before and after, and of fault lines after.
-    pub lines: (usize, usize, usize),
+    pub before: Size,
+    pub now: Size,
 }
 
 impl Small {
@@ -24,7 +24,8 @@ impl Small {
             text: result.text(),
             check: result.line().map_or_else(|| result.check().to_string(), ToString::to_string),
             time_us: result.time_us(),
-            lines: (before.lines, now.lines, now.faults),
+            before,
+            now,
         }
     }
 }
@@ -36,8 +37,7 @@ pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, 
         if let Progress { over: true, before, .. } = shrinker.progress() {
             // Its runs are too costly to try any.
             let (check, time_us) = (shrinker.check().to_string(), shrinker.time_us());
-            let lines = (before.lines, before.lines, before.faults);
-            return Ok(Small { text: text.to_string(), check, time_us, lines });
+            return Ok(Small { text: text.to_string(), check, time_us, before, now: before });
         }
         while !shrinker.progress().over {
             let proposals = shrinker.ask(threads);

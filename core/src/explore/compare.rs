@@ -3,9 +3,10 @@
 
 use super::check_counts::is_about_a_check;
 use crate::declare::Family;
-use crate::language::{Diagnostic, Kind, Property, Scenario, set_seed};
+use crate::language::{Action, Diagnostic, Kind, Property, Scenario, set_seed};
 use crate::protocols::Registered;
 use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Counts, Run, Verdict};
+use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -26,7 +27,13 @@ pub struct Column {
     pub violated: u32,
     /// Runs that reached a limit, or whose history could not be judged within the budget.
     pub unknown: u32,
-    /// The median of each count over all runs. Each median is taken separately.
+    /// What this protocol could not apply in a run, each as a clause, such as a crash of the leader if it
+    /// has none. Such a run has had it easier.
+    pub not_applied: Vec<String>,
+    /// The number of runs that the counts cover. They are those with the seeds under which every
+    /// protocol with figures has applied everything. It is 0 if this protocol has no figures.
+    pub counted_runs: u32,
+    /// The median of each count over those runs. Each median is taken separately.
     pub counts: Counts,
 }
 
@@ -67,6 +74,8 @@ impl Comparison {
         let original_seed = [original.parsed().seed()];
         let seeds = if seeds.is_empty() { &original_seed } else { seeds };
         let mut comparison = Comparison::default();
+        // For each protocol and seed, the counts of a run that has applied everything.
+        let mut all_counts: Vec<Vec<Option<Counts>>> = Vec::new();
         for declaration in protocols.iter().map(|it| it.declaration) {
             let mut column = Column {
                 protocol: declaration.name.to_string(),
@@ -81,12 +90,27 @@ impl Comparison {
                 column.runs += 1;
                 column.violated += u32::from(claims.conclusion() == Conclusion::Violated);
                 column.unknown += u32::from(claims.is_undecided());
-                counts.push(run.counts());
+                let not_applied = run.not_applied(original.parsed());
+                counts.push(not_applied.is_empty().then(|| run.counts()));
+                for clause in not_applied {
+                    if !column.not_applied.contains(&clause) {
+                        column.not_applied.push(clause);
+                    }
+                }
                 all.merge(claims);
             }
-            column.counts = Counts::median_of(&counts);
+            all_counts.push(counts);
             comparison.columns.push(column);
             comparison.claims.push(all);
+        }
+        let has_figures = |counts: &&Vec<Option<Counts>>| counts.iter().any(Option::is_some);
+        let is_shared =
+            |seed: &usize| all_counts.iter().filter(has_figures).all(|it| it[*seed].is_some());
+        for (column, counts) in comparison.columns.iter_mut().zip(&all_counts) {
+            let shared = (0..seeds.len()).filter(is_shared).filter_map(|seed| counts[seed].clone());
+            let shared = Vec::from_iter(shared);
+            (column.counted_runs, column.counts) =
+                (shared.len() as u32, Counts::median_of(&shared));
         }
         Ok(comparison)
     }
@@ -147,14 +171,35 @@ impl Run {
                 _ if is_kept && (is_compared(line) || is_about_a_check(line)) => continue,
                 Kind::Goal(_) if is_kept => continue,
                 Kind::Always(_) | Kind::Never(_) => {
-                    alloc::format!("it has no meaning under {}", self.declaration().title)
+                    format!("it has no meaning under {}", self.declaration().title)
                 }
                 _ => "an `expect` line need not hold under every protocol".to_string(),
             };
             claims.extend(Claim::skipped(line, &reason));
         }
         claims.skip_goals();
+        for clause in self.not_applied(original) {
+            claims.doubt(format!("{} could not apply {clause}", self.declaration().title));
+        }
         claims
+    }
+
+    /// The faults, requests and initial logs of the `original` scenario that this finished run has not
+    /// had, each as a clause with the reason.
+    pub fn not_applied(&self, original: &Scenario) -> Vec<String> {
+        let (scenario, protocol) = (self.parsed(), original.protocol());
+        let shapes_run = |line: &Kind| match (line, line.action()) {
+            (_, Some(Action::Say(_) | Action::Set { .. })) => false,
+            (_, Some(_)) => true,
+            (Kind::Client { .. } | Kind::Log { .. } | Kind::Chaos(_), _) => true,
+            _ => line.fault().is_some(),
+        };
+        let known = original.disabled_lines(protocol);
+        let disabled = scenario.disabled_lines(protocol).into_iter();
+        let disabled = disabled.filter(|it| shapes_run(it) && !known.contains(it));
+        let disabled = disabled.map(|line| format!("“{line}”: it has no meaning there"));
+        let missed = self.faults_without_target().into_iter();
+        disabled.chain(missed.map(|(line, why)| format!("“{line}”: {why}"))).collect()
     }
 
     fn has_field(&self, field: &str) -> bool {

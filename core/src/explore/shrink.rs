@@ -15,7 +15,7 @@ use super::check_counts::{self, is_about_a_check};
 use super::promises::promises;
 use crate::declare::CheckKind;
 use crate::language::*;
-use crate::language::{Diagnostic, check_called, check_words, parse};
+use crate::language::{Diagnostic, check_called, check_words, expand, parse};
 use crate::protocols::{PROTOCOLS, Registered};
 use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, PLAY_US, Played, read, world_of};
 use crate::world::World;
@@ -70,20 +70,26 @@ pub struct Shrink {
 pub struct Size {
     /// The number of lines that are not blank.
     pub lines: usize,
-    /// The number of lines that inject faults.
+    /// The number of actions that a `chaos` line draws up to the violation.
+    pub drawn: usize,
+    /// The number of faults, whether they have lines of their own or are drawn.
     pub faults: usize,
     /// The number of steps up to the violation.
     pub steps: u64,
 }
 
 impl Size {
-    fn of(best: &Best) -> Size {
+    fn of(best: &Best, protocol: &Registered) -> Size {
         let has_content = |statement: &&Statement| statement.kind != Kind::Blank;
-        Size {
-            lines: best.scenario.statements.iter().filter(has_content).count(),
-            faults: fault_lines(&best.scenario),
-            steps: best.hit.steps,
+        let lines = best.scenario.statements.iter().filter(has_content).count();
+        let (mut drawn, mut faults) = (0, fault_lines(&best.scenario));
+        if best.scenario.chaos().is_some() {
+            let mut actions = expand(&best.scenario, protocol.declaration);
+            actions.retain(|(time_us, _)| *time_us <= best.hit.time_us);
+            drawn = actions.len();
+            faults = faults - 1 + actions.iter().filter(|(_, it)| it.fault().is_some()).count();
         }
+        Size { lines, drawn, faults, steps: best.hit.steps }
     }
 }
 
@@ -232,7 +238,7 @@ impl Shrink {
         before: Scenario,
         original: Best,
     ) -> Shrink {
-        let before = Size::of(&Best { scenario: before, hit: original.hit });
+        let before = Size::of(&Best { scenario: before, hit: original.hit }, &protocol);
         Shrink {
             protocol,
             failure,
@@ -379,7 +385,7 @@ impl Shrink {
     pub fn progress(&self) -> Progress {
         Progress {
             before: self.before,
-            now: Size::of(self.smallest()),
+            now: Size::of(self.smallest(), &self.protocol),
             played: self.played,
             steps: self.steps,
             over: self.is_finished,
@@ -473,14 +479,6 @@ fn play_until(
     is_done: impl Fn(&World) -> bool,
 ) -> World {
     let mut world = world_of(scenario, protocol);
-    let until_us = scenario.length_us();
-    loop {
-        world.kernel.out.clear();
-        let must_stop =
-            world.kernel.steps >= super::STEPS_MAX || world.is_overloaded() || is_done(&world);
-        match world.next_time().filter(|&next_us| next_us <= until_us && !must_stop) {
-            Some(_) => world.step(),
-            None => return world,
-        };
-    }
+    world.play_until(scenario.length_us(), |it| it.kernel.steps >= super::STEPS_MAX || is_done(it));
+    world
 }

@@ -503,6 +503,9 @@ export const controlStyles = css`
   .costs tbody td {
     font-family: var(--hb-mono, ui-monospace, monospace);
   }
+  .costs-more {
+    margin: 12px 0;
+  }
   .costs-buttons {
     display: flex;
     flex-direction: column;

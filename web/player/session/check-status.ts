@@ -47,7 +47,7 @@ export function summaryOf(all: readonly ShownCheck[]): Summary {
   if (broken > 0) return { text: texts.violatedCount(broken), status: "violated" };
   const isFinal = all.some((check) => check.status === "violated" && !check.is_so_far);
   const unmetText = isFinal ? texts.unmetCount : texts.unmetSoFarCount;
-  if (unmet > 0) return { text: unmetText(unmet), status: "unknown" };
+  if (unmet > 0) return { text: unmetText(unmet), status: "violated" };
   const unknown = count(all, "unknown");
   if (unknown > 0) return { text: texts.unknownCount(unknown), status: "unknown" };
   const holding = count(checks, "holds");

@@ -11,10 +11,12 @@ export const medianWait = "Median latency";
 export const maximumWait = "Maximum latency";
 export const leaders = "Leaders";
 export const protocolsHelp = (end: string) =>
-  `Each protocol runs with the same clients, seed and faults until ${end}, as far as it can play them.`;
-export const whatIsNotCompared = "Lines of the scenario that are not played or judged here";
-export const linesNotPlayed = (protocol: string, lines: readonly string[]) =>
-  `${protocol} cannot play ${lines.map((line) => `“${line}”`).join(", ")}.`;
+  `Each protocol runs with the same clients, seed and faults until ${end}.`;
+export const whatIsNotCompared = "Lines of the scenario that are not judged here";
+export const couldNotApply = (protocols: readonly string[], reason: string) =>
+  `No figures for ${new Intl.ListFormat("en-GB").format(protocols)}, which could not apply ${reason}.`;
+export const allFigures = "Show all figures";
+export const fewerFigures = "Show fewer figures";
 export const duringThePartition = "During the partition";
 export const partitionTableHelp =
   "No protocol can guarantee both an answer on each side and no stale value, although one run may be lucky. The time to converge starts when the partition heals, with the clients stopped. A dash means that the partition has not healed, or that the replicas still differ.";

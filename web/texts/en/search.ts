@@ -32,15 +32,19 @@ export const searchSkipsLines =
 export const makingItSmaller = "Shrinking the scenario…";
 export const openShrunkRun = "Open the shrunk scenario";
 export const smallEnough = "Stop shrinking";
-export const linesBecame = (before: number, after: number) =>
-  `The scenario was shrunk from ${before} to ${after} lines.`;
+/** A scenario's lines, and the actions that its `chaos` line draws. */
+export const scenarioSize = (lines: number, drawn: number) =>
+  counted(lines, "line", "lines") +
+  (drawn === 0 ? "" : ` and ${counted(drawn, "random action", "random actions")}`);
+export const linesBecame = (before: string, after: string) =>
+  `The scenario was shrunk from ${before} to ${after}.`;
 export const seedBreaksIt = (seed: number) => `Seed ${seed} violates a check.`;
 export const seedBreaks = (seed: number, check: string) => `Seed ${seed} violates “${check}”.`;
 export const firstFoundWith = (seed: number) =>
   `The search first found this violation with seed ${seed}. Shrinking changed the seed to get a shorter run.`;
-export const shrinking = (before: number, now: number, left: number, tried: number) =>
-  `Tried ${counted(tried, "smaller scenario", "smaller scenarios")} so far. Of ${counted(before, "line", "lines")}, the best keeps ${amount(now)}, with ${counted(left, "fault", "faults")}.`;
-export const shrunk = (before: number, now: number, left: number, tried: number) =>
-  `Shrunk from ${amount(before)} to ${counted(now, "line", "lines")}, with ${counted(left, "fault", "faults")}, after trying ${counted(tried, "smaller scenario", "smaller scenarios")}.`;
+export const shrinking = (before: string, now: string, left: number, tried: number) =>
+  `Tried ${counted(tried, "smaller scenario", "smaller scenarios")} so far. Of ${before}, the best keeps ${now}, with ${counted(left, "fault", "faults")}.`;
+export const shrunk = (before: string, now: string, left: number, tried: number) =>
+  `Shrunk from ${before} to ${now}, with ${counted(left, "fault", "faults")}, after trying ${counted(tried, "smaller scenario", "smaller scenarios")}.`;
 export const searchNeedsWorkers =
   "Searching seeds for a program needs web workers, which cannot start here. Open the scenario in the playground.";

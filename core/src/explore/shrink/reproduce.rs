@@ -86,23 +86,14 @@ pub(super) fn reproduce(
     let mut world = world_of(scenario, protocol);
     let until_us = scenario.length_us().min(limit.time_us);
     let mut hit = None;
-    loop {
-        world.kernel.out.clear();
+    world.play_until(until_us, |world| {
         let steps = world.kernel.steps;
-        if failure.is_different_in(&world) {
-            return (None, steps);
-        }
         if hit.is_none() && world.violations().iter().any(|v| v.check == check) {
             hit = Some(Hit { time_us: world.kernel.now_us, steps });
         }
-        if hit.is_some() && !limit.to_end || steps >= limit.steps || world.is_overloaded() {
-            return (hit, steps);
-        }
-        match world.next_time().filter(|&next_us| next_us <= until_us) {
-            Some(_) => world.step(),
-            None => return (hit, steps),
-        };
-    }
+        failure.is_different_in(world) || hit.is_some() && !limit.to_end || steps >= limit.steps
+    });
+    (hit.filter(|_| !failure.is_different_in(&world)), world.kernel.steps)
 }
 
 /// Runs a scenario until one of its `expect`, `always` or `never` lines fails. Returns the world at
@@ -116,19 +107,18 @@ pub(super) fn first_failed_line(
     let mut judge = Judge::new(scenario, protocol.declaration, &world);
     let end_us = scenario.length_us();
     let until_us = end_us.min(limit.time_us);
-    while world.kernel.steps < limit.steps && !world.is_overloaded() {
-        judge.after(&world.kernel.out, &world);
-        world.kernel.out.clear();
+    world.play_until(until_us, |world| {
+        if world.kernel.steps >= limit.steps || world.is_overloaded() {
+            return true;
+        }
+        judge.after(&world.kernel.out, world);
         let next_us = world.next_time().filter(|&next_us| next_us <= until_us);
-        judge.before(next_us.unwrap_or(until_us + 1), &world);
+        judge.before(next_us.unwrap_or(until_us + 1), world);
         if next_us.is_none() && until_us == end_us {
-            judge.finish(end_us, &world);
+            judge.finish(end_us, world);
         }
-        if next_us.is_none() || judge.first_failed_line().is_some() {
-            break;
-        }
-        world.step();
-    }
+        judge.first_failed_line().is_some()
+    });
     let steps = world.kernel.steps;
     let failed = judge.first_failed_line().map(|(line, time_us)| (line, Hit { time_us, steps }));
     (world, failed)

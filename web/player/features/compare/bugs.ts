@@ -16,13 +16,11 @@ export function withBug(text: string, bug: string): string {
 
 /** The current scenario with this bug toggled, as a run to compare with. */
 export function withBugToggled(run: CurrentRun, name: string): Other {
-  const text = run.session?.text ?? "";
-  if (!(run.view?.description.bugs ?? []).includes(name))
-    return {
-      title: texts.withBug(name),
-      text: withBug(text, name),
-      within: texts.withTheBug,
-    };
-  const without = run.session?.read((engine) => engine.without_bug(name)) ?? text;
-  return { title: texts.withoutBug(name), text: without, within: texts.withoutTheBug };
+  const isOn = (run.view?.description.bugs ?? []).includes(name);
+  const derive = (text: string): string =>
+    isOn ? (run.session?.read((engine) => engine.without_bug(name)) ?? text) : withBug(text, name);
+  const text = derive(run.session?.text ?? "");
+  return isOn
+    ? { title: texts.withoutBug(name), within: texts.withoutTheBug, text, derive }
+    : { title: texts.withBug(name), within: texts.withTheBug, text, derive };
 }

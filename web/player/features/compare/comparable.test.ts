@@ -41,5 +41,5 @@ test("a compare comment puts its protocols first, and keeps the others for later
     rest: [zab],
   });
   for (const text of ["protocol dynamo", "# compare: nonsense", 'say "# compare: abd"'])
-    expect(split(text)).toEqual({ first: [raft, abd, zab], rest: [] });
+    expect(split(text)).toEqual({ first: [], rest: [raft, abd, zab] });
 });

@@ -51,13 +51,11 @@ export function featuredIn(scenario: string): string[] {
   return [...new Set(names.toLowerCase().split(/[\s,]+/))].filter(Boolean);
 }
 
-/** Splits the comparable protocols into those to show at first and the rest. If none of them is
- * featured, all are shown. */
+/** Splits the comparable protocols into those that are featured, and the rest. */
 export function featuredFirst<P extends { readonly name: string }>(
   others: readonly P[],
   featured: readonly string[],
 ): { first: P[]; rest: P[] } {
   const first = featured.flatMap((wanted) => others.filter(({ name }) => name === wanted));
-  if (first.length === 0) return { first: [...others], rest: [] };
   return { first, rest: others.filter((other) => !first.includes(other)) };
 }

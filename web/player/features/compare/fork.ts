@@ -23,6 +23,8 @@ export interface Other {
   readonly text: string;
   /** The words that introduce its events, such as "In the original". */
   readonly within: string;
+  /** Makes its scenario from this run's, so that an edit reaches both. A fork's original has none. */
+  readonly derive?: (text: string) => string | undefined;
   /** When it was forked, in virtual µs; missing if it differs by protocol or by a bug. */
   readonly forkedUs?: number;
 }

@@ -14,23 +14,15 @@ import {
 } from "../../../engine/engine.js";
 import { engineForBoth, withEnd } from "../../../engine/builds.js";
 import { clockText } from "../../../shared/format.js";
-import type {
-  CheckView,
-  ClaimsView,
-  Counts,
-  Measurements,
-  ProtocolEntry,
-  Switched,
-} from "../../../engine/interface.js";
+import type { ProtocolEntry, Switched } from "../../../engine/interface.js";
 import PROTOCOLS from "../../../generated/protocols.json";
-import { overallReadings } from "../../session/measurements.js";
-import { isBroken, isTest, summaryOf } from "../../session/check-status.js";
+import { protocolIn } from "../../../shared/scenario-source.js";
 import { withBugToggled } from "./bugs.js";
 import { comparable, featuredFirst, featuredIn } from "./comparable.js";
-import { linesLeftOut } from "./left-out.js";
 import { partitionTable } from "./partition-table.js";
 import type { Partitioned } from "./partition-table.js";
-import { bytesText, countText, millisecondsText } from "../../../shared/quantities.js";
+import { costRows } from "./cost-rows.js";
+import type { Costs } from "./cost-rows.js";
 import type { Other } from "./fork.js";
 import type { CurrentRun } from "../../session/current-run.js";
 import type { Dialogs } from "../../controls/dialogs.js";
@@ -51,55 +43,24 @@ export interface ProtocolsDeps {
 /** How long one slice of a run may keep the page busy. */
 const SLICE_MS = 30;
 
+/** Without a `# compare:` comment, the table opens with this many other protocols. */
+const FIRST_OTHERS = 2;
+
 /** One protocol's run of the same faults. */
-interface Column extends Partitioned {
+interface Column extends Partitioned, Costs {
   /** The scenario rewritten for this protocol; undefined for the run's own protocol. */
   readonly switched: Switched | undefined;
-  /** Without these lines the run is an easier one, so it cannot pass. */
-  readonly leftOut: readonly string[];
-  readonly counts: Counts;
-  readonly measured: Measurements | undefined;
-  readonly checks: readonly CheckView[];
-  readonly claims: ClaimsView;
 }
-
-interface Row {
-  readonly label: string;
-  readonly value: (column: Column) => string;
-}
-
-/** A figure that exists only if an operation was answered. */
-const ofAnswers =
-  (text: (counts: Counts) => string) =>
-  ({ counts }: Column): string =>
-    counts.answered > 0 ? text(counts) : "–";
-
-const tableRows = (): readonly Row[] => [
-  { label: texts.checks, value: verdict },
-  ...overallReadings().map(({ label, value }): Row => ({
-    label,
-    value: (it) => value(it.measured),
-  })),
-  { label: texts.operationsCompleted, value: ({ counts }) => countText(counts.answered) },
-  { label: texts.operationsTimedOut, value: ({ counts }) => countText(counts.given_up) },
-  { label: texts.messagesBetweenServers, value: ({ counts }) => countText(counts.messages) },
-  { label: texts.messagesPerAnswer, value: ({ counts }) => perAnswer(counts.messages, counts) },
-  { label: texts.bytesBetweenServers, value: ({ counts }) => bytesText(counts.bytes) },
-  { label: texts.delaysToAnAnswer, value: ofAnswers(({ rounds }) => String(rounds)) },
-  { label: texts.syncsOfDisks, value: ({ counts }) => countText(counts.syncs) },
-  { label: texts.syncsBeforeAnAnswer, value: ofAnswers((it) => String(it.syncs_waited)) },
-  { label: texts.medianWait, value: ofAnswers(({ wait }) => millisecondsText(wait)) },
-  { label: texts.maximumWait, value: ofAnswers((it) => millisecondsText(it.wait_longest)) },
-  { label: texts.timeUnavailable, value: ({ counts }) => millisecondsText(counts.unavailable) },
-  { label: texts.leaders, value: ({ counts }) => countText(counts.leaders) },
-];
 
 /** The comparison of one run, made when its dialog opens. */
 export class Protocols {
   readonly #deps: ProtocolsDeps;
   #columns: Column[] = [];
-  /** The comparable protocols that the scenario's `# compare:` comment leaves for later. */
-  #rest: readonly ProtocolEntry[] = [];
+  /** The protocols that could not apply everything, and so have had an easier run. */
+  #excluded: { readonly title: string; readonly clauses: readonly string[] }[] = [];
+  /** The comparable protocols that have not been played. */
+  #rest: ProtocolEntry[] = [];
+  #showsAllRows = false;
   #untilUs = 0;
   #over = false;
   #stopped = false;
@@ -132,15 +93,17 @@ export class Protocols {
     if (!hasOthers) this.#deps.toast.show(texts.protocolNotFetched);
     const others = hasOthers ? comparable(own, PROTOCOLS, used) : [];
     const { first, rest } = featuredFirst(others, featuredIn(session.text));
-    this.#rest = rest;
-    await this.#addProtocols(first);
+    this.#rest = [...first, ...rest];
+    await this.#addProtocols(first.length || FIRST_OTHERS);
   }
 
-  async #addProtocols(protocols: readonly ProtocolEntry[]): Promise<void> {
+  /** Plays further protocols until the table has this many beside the run's own. */
+  async #addProtocols(wanted: number): Promise<void> {
     const text = this.#deps.run.session?.text ?? "";
-    for (const { name } of protocols) {
-      if (this.#stopped) return;
-      const switched = trySwitch(() => guarded(() => Simulator.switched(text, name)));
+    while (!this.#stopped && this.#columns.length <= wanted) {
+      const next = this.#rest.shift();
+      if (next === undefined) break;
+      const switched = trySwitch(() => guarded(() => Simulator.switched(text, next.name)));
       if (switched) await this.#add(switched.text, switched);
     }
     this.#over = true;
@@ -165,16 +128,18 @@ export class Protocols {
     }
     return guarded(() => {
       const { title } = engine.describe().protocol;
-      this.#columns.push({
-        title,
-        switched,
-        leftOut: switched ? linesLeftOut(switched) : [],
-        counts: engine.counts(),
-        measured: engine.measurements(false),
-        checks: engine.checks(),
-        claims: engine.claims_in_comparison(original),
-        partition: engine.partition_report(),
-      });
+      const clauses = switched ? engine.not_applied(original) : [];
+      if (clauses.length > 0) this.#excluded.push({ title, clauses });
+      else
+        this.#columns.push({
+          title,
+          switched,
+          counts: engine.counts(),
+          measured: engine.measurements(false),
+          checks: engine.checks(),
+          claims: engine.claims_in_comparison(original),
+          partition: engine.partition_report(),
+        });
       const used = engine.operations().map(({ request }) => request.split(" ", 1)[0] ?? "");
       engine.free();
       this.#deps.shell.requestUpdate();
@@ -184,25 +149,28 @@ export class Protocols {
 
   template(): TemplateResult {
     const asides = this.#columns.some(({ switched }) => (switched?.aside.length ?? 0) > 0);
-    const isAlone = this.#over && this.#columns.length < 2;
+    const isAlone = this.#over && this.#columns.length + this.#excluded.length < 2;
     const done = isAlone ? texts.nothingComparable : asides ? texts.linesBecomeComments : nothing;
-    return html`${isAlone ? nothing : partitionTable(this.#columns)} ${this.#restButton()}
-      ${bugsTemplate(this.#deps)}
+    return html`${isAlone ? nothing : partitionTable(this.#columns)}
       <h3>${texts.withAnotherProtocol}</h3>
-      ${isAlone ? nothing : [this.#table(), this.#skippedTemplate()]}
+      ${isAlone ? nothing : [this.#table(), this.#excludedTemplate(), this.#skippedTemplate()]}
       <p class=${isAlone ? "" : "dim"} role="status">
         ${this.#over ? done : texts.playingTheOthers}
-      </p>`;
+      </p>
+      ${bugsTemplate(this.#deps)}`;
+  }
+
+  /** One sentence for each reason, with all the protocols that have it. */
+  #excludedTemplate(): TemplateResult[] {
+    const groups = Map.groupBy(this.#excluded, ({ clauses }) => clauses.join("; "));
+    return [...groups].map(([reason, group]) => {
+      const titles = group.map(({ title }) => title);
+      return html`<p class="dim">${texts.couldNotApply(titles, reason)}</p>`;
+    });
   }
 
   #skippedTemplate(): TemplateResult | typeof nothing {
-    const clauses = new Set(
-      this.#columns.flatMap(({ title, leftOut, claims }) =>
-        leftOut.length > 0
-          ? [texts.linesNotPlayed(title, leftOut), ...claims.skipped]
-          : claims.skipped,
-      ),
-    );
+    const clauses = new Set(this.#columns.flatMap(({ claims }) => claims.skipped));
     if (clauses.size === 0) return nothing;
     return html`<details class="dim">
       <summary>${texts.whatIsNotCompared}</summary>
@@ -210,26 +178,35 @@ export class Protocols {
     </details>`;
   }
 
-  #restButton(): TemplateResult | typeof nothing {
-    const rest = this.#rest;
-    if (!this.#over || rest.length === 0) return nothing;
-    const add = (): void => {
-      this.#rest = [];
+  #moreButtons(hasOtherRows: boolean): TemplateResult {
+    const addProtocols = (): void => {
       this.#over = false;
       // The button is about to go, and the focus must stay in the dialog.
       this.#deps.shell.root.querySelector<HTMLElement>(".costs-box")?.focus();
-      void this.#addProtocols(rest);
+      void this.#addProtocols(Infinity);
     };
-    return html`<div class="dialog-tools">
-      <button class="button" @click=${add}>${texts.compareOthers}</button>
+    const toggleRows = (): void => {
+      this.#showsAllRows = !this.#showsAllRows;
+      this.#deps.shell.requestUpdate();
+    };
+    const rows = html`<button
+      class="button"
+      aria-expanded=${this.#showsAllRows}
+      @click=${toggleRows}
+    >
+      ${this.#showsAllRows ? texts.fewerFigures : texts.allFigures}
+    </button>`;
+    const protocols = html`<button class="button" @click=${addProtocols}>
+      ${texts.compareOthers}
+    </button>`;
+    return html`<div class="dialog-tools costs-more">
+      ${hasOtherRows ? rows : nothing} ${this.#over && this.#rest.length > 0 ? protocols : nothing}
     </div>`;
   }
 
   #table(): TemplateResult {
-    // A row of zeros says nothing about these protocols.
-    const rows = tableRows().filter(({ value }) =>
-      this.#columns.some((column) => !/^(?:0(?: ms)?|–)$/.test(value(column))),
-    );
+    const { main, others } = costRows(this.#columns);
+    const rows = this.#showsAllRows ? [...main, ...others] : main;
     return html`<p>${texts.protocolsHelp(clockText(this.#untilUs))}</p>
       <div class="costs-box">
         <table class="costs">
@@ -253,7 +230,8 @@ export class Protocols {
             )}
           </tbody>
         </table>
-      </div>`;
+      </div>
+      ${this.#moreButtons(others.length > 0)}`;
   }
 }
 
@@ -295,7 +273,10 @@ function bugsTemplate(deps: ProtocolsDeps): TemplateResult | typeof nothing {
 function columnButtons(deps: ProtocolsDeps, column: Column): TemplateResult {
   const { title, switched } = column;
   if (switched === undefined) return html`<span class="dim">${texts.thisRunHeading}</span>`;
-  const other = { title, text: switched.text, within: texts.underProtocol(title) };
+  const name = protocolIn(switched.text);
+  const derive = (text: string): string | undefined =>
+    trySwitch(() => guarded(() => Simulator.switched(text, name)))?.text;
+  const other = { title, text: switched.text, within: texts.underProtocol(title), derive };
   return html`<div class="costs-buttons">
     <button
       class="button"
@@ -333,18 +314,4 @@ function trySwitch<T>(call: () => T): T | undefined {
     if (error instanceof Refused) return undefined;
     throw error;
   }
-}
-
-function perAnswer(count: number, { answered }: Counts): string {
-  return answered === 0 ? "–" : (count / answered).toFixed(1);
-}
-
-function verdict({ checks, claims, leftOut }: Column): string {
-  // A violation that the scenario expects is still one that the protocols differ in.
-  const own = checks.filter((check) => !isTest(check));
-  const violated = own.filter(isBroken).length + claims.violated_lines.length;
-  if (violated > 0) return texts.violatedCross(violated);
-  if (claims.conclusion !== "holds" || leftOut.length > 0) return texts.isUnknown;
-  const { text } = summaryOf(own);
-  return text === texts.allHold ? texts.allHoldTick : text;
 }

@@ -47,6 +47,8 @@ export class SideBySide {
   readonly #close: () => void;
   readonly #twin: Twin;
   #against = "";
+  /** The scenario from which the second run's was made. */
+  #source: string | undefined;
   #parting: Divergence | undefined;
   /** Which run a narrow player shows. */
   #showsOther: boolean;
@@ -55,6 +57,7 @@ export class SideBySide {
     this.#close = close;
     this.#deps = deps;
     this.#other = other;
+    this.#source = deps.run.session?.text;
     // After a fork, the next step is to act on this run.
     this.#showsOther = other.forkedUs === undefined;
     // The player's tag has another name in a widget than on the site.
@@ -85,6 +88,7 @@ export class SideBySide {
 
   /** Finds where the two runs diverge. The result is kept until either scenario changes. */
   compare(): void {
+    this.#followEdit();
     const session = this.#deps.run.session;
     const beside = this.#twin.session;
     if (session === undefined || beside === undefined) return;
@@ -94,6 +98,14 @@ export class SideBySide {
     // If one side is empty, that run's next event may not have been computed yet, so look again.
     if (this.#parting === undefined || this.#parting.here === "" || this.#parting.there === "")
       this.#parting = session.read((now) => beside.read((then) => divergenceOf(then, now)));
+  }
+
+  #followEdit(): void {
+    const text = this.#deps.run.session?.text;
+    if (text === undefined || text === this.#source) return;
+    this.#source = text;
+    const derived = this.#other.derive?.(text);
+    if (derived !== undefined) this.#twin.scenario = derived;
   }
 
   /** The second player updates after the first, which then has to show the new checks. */

@@ -99,15 +99,15 @@ export class DesignModel {
     if (element instanceof HTMLInputElement) element.select();
   }
 
-  /** The same object for as long as nothing in it can have changed. */
+  /** The part with its settings at the cursor. It is the same object while nothing in it can have changed. */
   viewOf(name: string): PartView | undefined {
     const { session, view } = this.deps.run;
-    const played = this.isFromNow && view?.lines.filter(({ state }) => state === "played").length;
+    const played = view?.lines.filter(({ state }) => state === "played").length;
     const key = `${name} ${played}`;
     if (this.#part?.key !== key)
       this.#part = {
         key,
-        view: session?.read((engine) => engine.design_part?.(name, this.isFromNow)),
+        view: session?.read((engine) => engine.design_part?.(name, true)),
       };
     return this.#part.view;
   }
@@ -149,10 +149,14 @@ export class DesignModel {
     if (focused?.isConnected === false) this.focus(".design-body");
   }
 
-  /** Changes a setting of a part, or of its calls `to` another. */
+  /** Changes a setting of a part, or of its calls `to` another. Once a line has changed it during the
+   * run, another initial value would not show, so it changes from now on. */
   set(part: string, to: string | undefined, setting: SettingView, value: number): void {
     const subject = to === undefined ? part : `${part}->${to}`;
-    if (this.isFromNow && setting.is_live)
+    const initial = this.deps.run.session?.read((engine) => engine.design_part?.(part, false));
+    const settings = to === undefined ? initial?.settings : new Map(initial?.calls).get(to);
+    const hasChanged = settings?.some((it) => it.word === setting.word && it.value !== setting.value);
+    if ((this.isFromNow || hasChanged) && setting.is_live)
       this.deps.edits.write(`set ${subject} ${setting.word} ${writtenValue(setting, value)}`);
     else this.apply({ set: { part, to, setting: setting.word, value } });
   }

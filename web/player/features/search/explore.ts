@@ -48,6 +48,9 @@ function noBugTemplate(run: CurrentRun): TemplateResult | typeof nothing {
     : nothing;
 }
 
+const sizeText = (size: Progress["now"] | undefined): string =>
+  texts.scenarioSize(size?.lines ?? 0, size?.drawn ?? 0);
+
 /** One search, from the Search button to the shrunk scenario. */
 export class Exploration {
   readonly #deps: ExplorationDeps;
@@ -276,7 +279,7 @@ export class Exploration {
         progress === undefined
           ? html`<p class="dim">${texts.makingItSmaller}</p>`
           : html`<p>
-              ${(done ? texts.shrunk : texts.shrinking)(progress.before.lines, progress.now.lines, progress.now.faults, progress.played)}
+              ${(done ? texts.shrunk : texts.shrinking)(sizeText(progress.before), sizeText(progress.now), progress.now.faults, progress.played)}
             </p>`
       }
       ${this.#shownSeed === this.#seed ? nothing : html`<p>${texts.firstFoundWith(this.#seed)}</p>`}
@@ -306,7 +309,7 @@ export class Exploration {
     try {
       this.#deps.edits.replace(text);
       this.#deps.playback.seek(0);
-      this.#deps.toast.show(texts.linesBecame(before?.lines ?? 0, now?.lines ?? 0), true);
+      this.#deps.toast.show(texts.linesBecame(sizeText(before), sizeText(now)), true);
     } catch (error: unknown) {
       if (!(error instanceof Refused)) throw error;
       this.#deps.toast.show(error.message);
