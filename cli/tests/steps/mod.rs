@@ -11,9 +11,11 @@ use happens_before_sandbox::javascript;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// Scenarios in `tests/faults/files`, with patterns for the steps that a reader needs. They are model-labelled.
+/// Scenarios in the catalogue or in `tests/faults/files`, with patterns for the steps that a reader
+/// needs. They are model-labelled.
 const LABELLED: &[(&str, &[&str])] = &[
     ("own-batch-is-not-retried", &["has the value 3, and is lost"]),
+    ("two-holders", &["The lease of c1 runs out"]),
     ("own-stale-read", &["has not arrived when n2 answers"]),
     ("own-repeated-id", &["is killed", "count: 0 → 1"]),
     ("lab-value-lost-on-the-way", &["lacks the value"]),
@@ -124,11 +126,9 @@ fn cases() -> Vec<Case> {
         .filter(|it| it.text.contains("expect violat") && !it.text.contains("protocol system"));
     let files = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/faults/files");
     let labelled = LABELLED.iter().map(|(name, labels)| {
-        Case::of(
-            name,
-            &std::fs::read_to_string(files.join(name).with_extension("hb")).unwrap(),
-            labels,
-        )
+        let file = || std::fs::read_to_string(files.join(name).with_extension("hb")).unwrap();
+        let text = happens_before::catalogue::find(name).map_or_else(file, |it| it.text.into());
+        Case { parting_us: None, ..Case::of(name, &text, labels) }
     });
     labelled
         .chain(libraries::cases())

@@ -70,9 +70,9 @@ pub struct Shrink {
 pub struct Size {
     /// The number of lines that are not blank.
     pub lines: usize,
-    /// The number of actions that a `chaos` line draws up to the violation.
+    /// The number of actions that a `chaos` line draws.
     pub drawn: usize,
-    /// The number of faults, whether they have lines of their own or are drawn.
+    /// The number of faults, whether they have lines of their own or are drawn before the violation.
     pub faults: usize,
     /// The number of steps up to the violation.
     pub steps: u64,
@@ -85,8 +85,8 @@ impl Size {
         let (mut drawn, mut faults) = (0, fault_lines(&best.scenario));
         if best.scenario.chaos().is_some() {
             let mut actions = expand(&best.scenario, protocol.declaration);
-            actions.retain(|(time_us, _)| *time_us <= best.hit.time_us);
             drawn = actions.len();
+            actions.retain(|(time_us, _)| *time_us <= best.hit.time_us);
             faults = faults - 1 + actions.iter().filter(|(_, it)| it.fault().is_some()).count();
         }
         Size { lines, drawn, faults, steps: best.hit.steps }

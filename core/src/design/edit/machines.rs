@@ -3,7 +3,7 @@
 use super::lines::{Lines, words_of};
 use super::mentions::{Names, ON_NODES, renamed};
 use super::parsed;
-use crate::design::{Design, Duty, Instance, Setting};
+use crate::design::{Design, Duty, Instance};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -26,10 +26,8 @@ pub(in crate::design) fn counterparts(first: &Design, second: &Design) -> Vec<(S
 /// a link stays between the parts.
 pub(in crate::design) fn retargeted(line: &str, counterparts: &[(String, String)]) -> String {
     let words = words_of(line);
-    let is_of_machines = match words.contains(&"set") {
-        true => words.contains(&Setting::Slowdown.word()),
-        false => words.iter().any(|word| ON_NODES.contains(word)),
-    };
+    let is_of_machines =
+        !words.contains(&"set") && words.iter().any(|word| ON_NODES.contains(word));
     let is_event = matches!(words.first(), Some(&"at" | &"when"));
     if is_event && is_of_machines { with_names(line, counterparts) } else { line.into() }
 }

@@ -195,7 +195,7 @@ checks! {
         /// first processed in the order in which they were committed.
         KeyOrder = invariant("Records with one key stay in order", "Order per key"),
         /// A batch is committed at most once, however often it is sent.
-        NoDuplicates = invariant("No record is stored twice", "Idempotent producer"),
+        NoDuplicates = invariant("No send is stored twice", "Idempotent producer"),
         /// No two consumers are given the same partition in the same generation.
         OneOwner = invariant("One owner per partition and generation", "Exclusive assignment"),
         /// No consumer gets past a record that nobody has processed.

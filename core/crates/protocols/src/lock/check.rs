@@ -230,7 +230,7 @@ impl Invariants {
             Some(Invariant::Unique | Invariant::Monotonic) => {
                 ("successive grant", "successive grants")
             }
-            Some(Invariant::Newest) => ("request with a token", "requests with a token"),
+            Some(Invariant::Newest) => ("token that storage checked", "tokens that storage checked"),
             _ => ("write with a token", "writes with a token"),
         };
         Ok(self.examined.judgement(check, singular, plural))

@@ -221,7 +221,7 @@ checks! {
         Fenced = invariant("Stale lock holders cannot write", "Fenced"),
         NoLostUpdate = invariant("No update is lost", "No lost update"),
         Highest = invariant("The store keeps its highest token", "Monotonic store"),
-        Newest = invariant("The newest holder is not refused", "Newest is welcome"),
+        Newest = invariant("The highest token is not refused", "Newest is welcome"),
         RealDeadlock = invariant("Only real deadlocks are broken", "Real deadlocks"),
         Linearizable = CheckInfo::linearizable("Clients see one copy"),
     }

@@ -54,6 +54,8 @@ const RENAMED: &[(&str, &str)] = &[
     ("after an exchange clocks agree", "clocks agree once synchronised"),
     ("acknowledged is on w disks", "acknowledged writes are on w disks"),
     ("replicas that compared agree", "replicas converge through anti-entropy"),
+    ("the newest holder is not refused", "the highest token is not refused"),
+    ("no record is stored twice", "no send is stored twice"),
 ];
 
 /// The current names of the checks that had this name.

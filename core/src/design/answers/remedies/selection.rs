@@ -4,14 +4,16 @@
 use super::Candidate;
 use super::outcome::{self, Runs};
 use super::table::Price;
-use crate::design::Design;
 use crate::design::answers::why::Case;
 use crate::design::answers::why::search::{SEEDS, run_id};
 use crate::design::answers::{Results, RunId};
+use crate::design::{Design, Metric};
 use alloc::vec::Vec;
 
 /// How many cures are shown for the main problem, and for the other one.
 const SHOWN_MAX: [usize; 2] = [3, 1];
+/// A cure that leaves this share of requests failing ranks below one that needs more machines.
+const SHEDDING_PPM: u64 = 200_000;
 
 /// A remedy that helps, as far as its runs show.
 pub struct Card<'a> {
@@ -116,7 +118,11 @@ impl<'a> Selector<'a> {
                 candidate.position,
                 runs.is_trade(problem),
                 !cures,
+                // Among changes that do not cure, the one that helps most comes first at any price.
+                first.left(problem).filter(|_| !cures),
                 first.breaks_another_goal(problem) || price == Some(Price::Function),
+                problem.error.is_none()
+                    && first.after[0].whole.get(Metric::ErrorRate) >= Some(SHEDDING_PPM),
                 first.costs_more() || price == Some(Price::Money),
                 harm,
                 candidate.proof.unwrap_or(usize::MAX),

@@ -387,18 +387,17 @@ impl Table<'_> {
             PartKind::Queue | PartKind::ThirdParty => return,
             _ => (Instances, "instances"),
         };
-        let mut smaller = None;
-        for count in [2, 4]
-            .map(|times| times * part.get(setting))
-            .into_iter()
-            .filter(|it| *it <= setting.range().1)
-        {
-            let change = self.of_part(id, &[(setting, count)]);
-            let smaller = smaller.replace(change.clone());
-            self.add(format!("Run {count} {noun} of {name}"), change).smaller = smaller;
-        }
-        let workers = (4 * part.get(Workers)).min(Workers.range().1);
-        let change = self.of_part(id, &[(Workers, workers)]);
-        self.add(format!("Give {name} {workers} workers"), change);
+        let mut enlarge = |setting: Setting, factors: [u64; 2], title: &dyn Fn(u64) -> String| {
+            let mut smaller = None;
+            for count in factors.map(|times| times * part.get(setting)) {
+                if count <= setting.range().1 {
+                    let change = self.of_part(id, &[(setting, count)]);
+                    let previous = smaller.replace(change.clone());
+                    self.add(title(count), change).smaller = previous;
+                }
+            }
+        };
+        enlarge(setting, [2, 4], &|count| format!("Run {count} {noun} of {name}"));
+        enlarge(Workers, [4, 16], &|count| format!("Give {name} {count} workers"));
     }
 }

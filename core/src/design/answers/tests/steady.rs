@@ -48,18 +48,36 @@ fn a_cure_of_a_ready_design_turns_nothing_red() {
         let lines = run.verdicts().into_iter().filter(|it| it.line > 0);
         Vec::from_iter(lines.filter(|it| it.status() == VerdictStatus::Violated).map(|it| it.plain))
     };
-    let is_exercise = |text: &str| text.contains("\ngoal ") || text.contains("\nexpect violated");
-    let designs = CATALOGUE.iter().filter(|it| is_exercise(it.text));
-    let mut cured = 0;
-    for (name, design) in designs.filter_map(|it| Some((it.name, Source::new(it.text).ok()?))) {
-        let report = Inquiry::remedies(&design, None).finish();
-        if let Some(remedy) = report.remedies.first().filter(|it| it.cures) {
-            let red = violated(&remedy.scenario);
-            assert!(red.is_empty(), "{name}, with “{}”: {red:?}", remedy.title);
-            cured += 1;
-        }
+    for name in ["typeahead", "chat", "likes", "seat-booking"] {
+        let design = Source::new(ready(name)).expect("a valid design");
+        let remedy = Inquiry::remedies(&design, None).finish().remedies.remove(0);
+        let red = violated(&remedy.scenario);
+        assert!(remedy.cures && red.is_empty(), "{name}, with “{}”: {red:?}", remedy.title);
     }
-    assert!(cured >= 5, "only {cured} designs were cured");
+}
+
+fn ready(name: &str) -> &'static str {
+    CATALOGUE.iter().find(|it| it.name == name).expect("a ready design").text
+}
+
+#[test]
+fn more_instances_are_no_cure_for_a_slowdown_that_they_cannot_carry() {
+    let more = "at 1s set app slowdown 8\nend 6s\nexpect availability >= 99%";
+    let report = Inquiry::remedies(&source(SERVICE, more), None).finish();
+    assert!(report.headline.contains("because app becomes 8 times slower"), "{}", report.headline);
+    assert!(
+        all_remedies(&report).all(|it| it.scenario.contains("set app slowdown 8")),
+        "{report:?}"
+    );
+    assert!(all_remedies(&report).all(|it| !it.cures || it.title != "Run 2 instances of app"));
+}
+
+#[test]
+fn an_overload_of_five_times_the_capacity_has_a_cure_that_serves_the_requests() {
+    let more = "set shoppers rate 250\nend 3s\nexpect p99 < 1s";
+    let report = Inquiry::remedies(&source(SERVICE, more), None).finish();
+    let best = &report.remedies[0];
+    assert!(best.cures && !best.effect.contains("fail"), "{report:?}");
 }
 
 /// These designs have a goal to reach, so their own lines must still hold once it is reached.
@@ -70,8 +88,8 @@ fn the_ready_designs_with_a_goal_have_the_trouble_that_their_captions_describe()
         ("chat", "history p99 > 1s from 5s to 8s"),
         ("ride-matching", "ride availability < 80% from 6s to 10s"),
     ] {
-        let entry = CATALOGUE.iter().find(|it| it.name == name).expect("a ready design");
-        let mut run = Run::new(&format!("{}expect {trouble}", entry.text)).expect("a valid design");
+        let mut run =
+            Run::new(&format!("{}expect {trouble}", ready(name))).expect("a valid design");
         run.finish();
         assert_eq!(
             run.verdicts().pop().map(|it| it.status()),

@@ -85,15 +85,14 @@ impl<'a> Story<'a> {
         let is_undone = self.proofs.iter().filter(is_trigger).any(|it| self.search.is_cure(*it));
         let is_usual_work = named[0].round >= Round::Workload;
         let is_untouched = named.iter().all(|it| it.is_default || it.round >= Round::Workload);
+        let is_size = named[0].round == Round::Capacity || named[0].suspicion == 0;
         let has = |is_meant: fn(&Suspect) -> bool| circumstances.iter().any(|it| is_meant(it));
-        // The load, the time of work and the default machines were no problem before.
+        // The load, the time of work and the machines were no problem before.
         let was_fine = named[0].round == Round::Workload && is_undone
             || is_usual_work
                 && named.iter().all(|it| circumstances.iter().any(|other| other.parts == it.parts))
             || is_untouched && has(Suspect::is_reconfiguration)
-            || is_untouched
-                && named[0].round == Round::Capacity
-                && has(|it| it.harm == Harm::Slowness && it.time_us.is_some());
+            || is_undone && is_size && has(|it| it.harm == Harm::Slowness);
         (!was_fine && (self.search.is_cure(proof) || !is_undone)).then_some(named)
     }
 

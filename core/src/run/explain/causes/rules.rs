@@ -40,6 +40,7 @@ pub(super) const RULES: &[Rule] = rules![
     earlier_change,
     necessary_faults,
     end_of_partition,
+    reaction_to_outage,
     state_lost_in_restart,
     named_nodes,
     first_difference,
@@ -238,6 +239,17 @@ fn last_outage(chooser: &Chooser) -> Option<Outage> {
     let mut later = run.trace.known(id..last);
     let end = later.find(|(_, it)| matches!(it.what, Kind::Boot | Kind::Resume) && it.node == node);
     Some(Outage { node, events: id..end.map_or(last, |it| it.0) })
+}
+
+/// The last thing that others did about a node while it was away.
+fn reaction_to_outage(chooser: &mut Chooser) {
+    let Some(Outage { node, events }) = last_outage(chooser) else { return };
+    let is_about = |(id, it): &&(EventId, TraceEvent)| {
+        events.contains(id) && it.peer == node && chooser.phrases.is_narrated(it)
+    };
+    if let Some(&(id, _)) = chooser.past.events.iter().rfind(is_about) {
+        chooser.add(id);
+    }
 }
 
 /// What a node without captions has lost in its restart and where that came from, unless a history

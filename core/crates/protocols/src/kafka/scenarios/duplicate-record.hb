@@ -24,4 +24,4 @@ at 480ms say "n2 ignores the sequence number and appends x:a again." "Consumers 
 when deduplicate say "n2 has seen sequence number 0, so it only acknowledges it." "The retry is harmless. This is what makes the producer idempotent." # run: fixed 78bf678bf6
 
 expect answered 1
-expect violated no record is stored twice
+expect violated no send is stored twice

@@ -31,4 +31,4 @@ expect c1 in-flight 3 at 300ms
 expect n2 p0-end 0 at 400ms
 expect n2 p0-end 3
 expect answered 3
-expect no record is stored twice
+expect no send is stored twice

@@ -29,4 +29,4 @@ when hold of c2 say "c2 gets the lock next, with token 34." "It has the newest t
 when fence say "Storage rejects token 34, because it is higher than 33." "The comparison is reversed, so it keeps new holders out and would let stale ones in." # point: highest-token # run: buggy e27f4e27f4
 when answer of c2 say "Storage accepts token 34. The file contains “{value}”." "Storage rejects only tokens that are lower than the highest it has seen." # run: fixed 4926c4926c
 
-expect violated the newest holder is not refused
+expect violated the highest token is not refused

@@ -26,4 +26,4 @@ when give-up of c1 say "c1 fails again with a new token, and gives up." "No clie
 when answer of c1 say "Storage accepts the write with token 33." "An equal token comes from the same holder, so storage rejects only lower ones." # run: fixed 6b8526b852
 
 expect answered 0
-expect violated the newest holder is not refused
+expect violated the highest token is not refused
