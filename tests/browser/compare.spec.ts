@@ -22,6 +22,16 @@ async function command(page: Page, words: string) {
   await page.keyboard.press("Enter");
 }
 
+test("a fault that is added side by side reaches both runs", async ({ page }) => {
+  await openAt(page, 500_000);
+  await command(page, "same faults");
+  await page.getByRole("button", { name: "Side by side with Primary-backup" }).click();
+  const text = () => twin(page).evaluate((element: Player) => element.scenario);
+  await expect.poll(text).toContain("protocol primary-backup");
+  await command(page, "crash n4");
+  await expect.poll(text).toMatch(/protocol primary-backup.*crash n4/s);
+});
+
 test("another protocol plays in sync beside the run, and their divergence is reported @main", async ({
   page,
 }) => {

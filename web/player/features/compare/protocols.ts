@@ -56,8 +56,8 @@ interface Column extends Partitioned, Costs {
 export class Protocols {
   readonly #deps: ProtocolsDeps;
   #columns: Column[] = [];
-  /** The protocols that could not apply everything, and so have had an easier run. */
-  #excluded: { readonly title: string; readonly clauses: readonly string[] }[] = [];
+  /** The protocols that have had an easier run, by what they could not apply. */
+  readonly #excluded = new Map<string, string[]>();
   /** The comparable protocols that have not been played. */
   #rest: ProtocolEntry[] = [];
   #showsAllRows = false;
@@ -128,8 +128,8 @@ export class Protocols {
     }
     return guarded(() => {
       const { title } = engine.describe().protocol;
-      const clauses = switched ? engine.not_applied(original) : [];
-      if (clauses.length > 0) this.#excluded.push({ title, clauses });
+      const missed = switched ? engine.not_applied(original).join("; ") : "";
+      if (missed) this.#excluded.set(missed, [...(this.#excluded.get(missed) ?? []), title]);
       else
         this.#columns.push({
           title,
@@ -149,7 +149,7 @@ export class Protocols {
 
   template(): TemplateResult {
     const asides = this.#columns.some(({ switched }) => (switched?.aside.length ?? 0) > 0);
-    const isAlone = this.#over && this.#columns.length + this.#excluded.length < 2;
+    const isAlone = this.#over && this.#columns.length + this.#excluded.size < 2;
     const done = isAlone ? texts.nothingComparable : asides ? texts.linesBecomeComments : nothing;
     return html`${isAlone ? nothing : partitionTable(this.#columns)}
       <h3>${texts.withAnotherProtocol}</h3>
@@ -162,11 +162,9 @@ export class Protocols {
 
   /** One sentence for each reason, with all the protocols that have it. */
   #excludedTemplate(): TemplateResult[] {
-    const groups = Map.groupBy(this.#excluded, ({ clauses }) => clauses.join("; "));
-    return [...groups].map(([reason, group]) => {
-      const titles = group.map(({ title }) => title);
-      return html`<p class="dim">${texts.couldNotApply(titles, reason)}</p>`;
-    });
+    return [...this.#excluded].map(
+      ([reason, titles]) => html`<p class="dim">${texts.couldNotApply(titles, reason)}</p>`,
+    );
   }
 
   #skippedTemplate(): TemplateResult | typeof nothing {

@@ -155,7 +155,9 @@ export class DesignModel {
     const subject = to === undefined ? part : `${part}->${to}`;
     const initial = this.deps.run.session?.read((engine) => engine.design_part?.(part, false));
     const settings = to === undefined ? initial?.settings : new Map(initial?.calls).get(to);
-    const hasChanged = settings?.some((it) => it.word === setting.word && it.value !== setting.value);
+    const hasChanged = settings?.some(
+      (it) => it.word === setting.word && it.value !== setting.value,
+    );
     if ((this.isFromNow || hasChanged) && setting.is_live)
       this.deps.edits.write(`set ${subject} ${setting.word} ${writtenValue(setting, value)}`);
     else this.apply({ set: { part, to, setting: setting.word, value } });

@@ -230,7 +230,9 @@ impl Invariants {
             Some(Invariant::Unique | Invariant::Monotonic) => {
                 ("successive grant", "successive grants")
             }
-            Some(Invariant::Newest) => ("token that storage checked", "tokens that storage checked"),
+            Some(Invariant::Newest) => {
+                ("token that storage checked", "tokens that storage checked")
+            }
             _ => ("write with a token", "writes with a token"),
         };
         Ok(self.examined.judgement(check, singular, plural))

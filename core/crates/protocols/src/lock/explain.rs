@@ -66,7 +66,8 @@ fn expired_writer(before: PriorEvents) -> Option<Cause> {
     let write = before.last(is(Event::Write))?;
     let expiry = before.last(|it| is(Event::Expire)(it) && it.peer == write.peer)?;
     let read = before.last(|it| is(Event::Work)(it) && it.node != write.peer);
-    let read = read.map_or_default(|it| format!(" {} had the file at {}.", before.name(it.node), time(it)));
+    let read = read
+        .map_or_default(|it| format!(" {} had the file at {}.", before.name(it.node), time(it)));
     let sentence = format!(
         "The lease of {} ran out at {}.{read} Storage must note the token of a read too, and reject \
          every lower one from then on.",

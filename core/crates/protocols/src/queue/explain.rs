@@ -46,14 +46,23 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
         }
         Some(Invariant::NotRepeated) => {
             let rule = "Without an acknowledgement, the broker cannot know that the work was done.";
-            let Some(delivery) = repeated_delivery(prior, violation) else { return rule_only(rule) };
+            let Some(delivery) = repeated_delivery(prior, violation) else {
+                return rule_only(rule);
+            };
             let is_expiry = |it: &TraceEvent| {
-                Event::of(it) == Some(Event::Expire) && it.b == delivery.b && it.time_us <= delivery.time_us
+                Event::of(it) == Some(Event::Expire)
+                    && it.b == delivery.b
+                    && it.time_us <= delivery.time_us
             };
             let expiry = prior.last(is_expiry).map_or_default(|it| {
-                format!("The visibility timeout of {} had expired at {}. ", prior.name(it.peer), time(it))
+                format!(
+                    "The visibility timeout of {} had expired at {}. ",
+                    prior.name(it.peer),
+                    time(it)
+                )
             });
-            let fact = prior.fact(delivery, &format!("redelivered it to {}", prior.name(delivery.peer)));
+            let fact =
+                prior.fact(delivery, &format!("redelivered it to {}", prior.name(delivery.peer)));
             cause(Some(fact), &(expiry + rule))
         }
         Some(Invariant::DeliveryLimit) => because(
