@@ -104,7 +104,9 @@ test("a protocol that cannot play one of the faults gets no figures", async ({ p
   await expect(dialog).toContainText(
     /No figures for Multi-Paxos.*could not apply “at 500ms cut n2->n1 stored”/,
   );
-  await expect(verdicts).toHaveText([/hold|pass/]);
+  await expect(dialog.getByRole("status")).not.toHaveText("Running the other protocols…");
+  await expect(dialog.getByRole("columnheader", { name: "Multi-Paxos" })).toHaveCount(0);
+  await expect(verdicts.first()).toHaveText(/pass/);
 });
 
 test("Compare starts with the protocols that the scenario names @long", async ({ page }) => {

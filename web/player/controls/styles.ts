@@ -523,6 +523,23 @@ export const controlStyles = css`
   .costs .dim {
     font-family: var(--hb-font, system-ui, sans-serif);
   }
+  /* Three protocols fit a phone. */
+  @media (max-width: 500px) {
+    dialog .costs tr > :first-child {
+      min-width: 0;
+    }
+    dialog .costs thead th,
+    dialog .costs .costs-doors td,
+    dialog .costs tbody td {
+      padding-left: 6px;
+      font-size: 12px;
+      white-space: normal;
+    }
+    .costs-buttons .button {
+      padding: 0 5px;
+      font-size: 12px;
+    }
+  }
   .key-picture {
     width: 284px;
     max-width: 100%;
