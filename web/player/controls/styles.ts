@@ -535,6 +535,10 @@ export const controlStyles = css`
       font-size: 12px;
       white-space: normal;
     }
+    dialog .costs tbody td {
+      min-width: 6.5ch;
+      box-sizing: content-box;
+    }
     .costs-buttons .button {
       padding: 0 5px;
       font-size: 12px;
