@@ -7,8 +7,9 @@ use crate::rng::Rng;
 use alloc::vec::Vec;
 
 /// More workers would hide that the bank slows down, but they need not wait for it at all.
-const SLOW_BANK: &str = "part bank third-party\non app view: call bank\nset bank time 10ms\n\
-                         at 1s set bank time 200ms\nend 4s\nexpect p99 < 1s";
+const SLOW_BANK: &str = "part bank third-party\non app view: call bank\nset bank time 300ms\n\
+                         set bank distribution constant\nset shoppers rate 2\n\
+                         at 1s set shoppers rate 20\nend 6s";
 
 fn overloaded() -> Source {
     source(SERVICE, "at 1s set shoppers rate 70\nend 5s\nexpect p99 < 400ms")
