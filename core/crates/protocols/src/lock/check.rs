@@ -41,6 +41,13 @@ impl Grants {
         self.in_order.last().map_or(Token::NONE, |(token, _)| *token)
     }
 
+    /// The client that got a token first.
+    fn recipient(&self, token: Token) -> Option<NodeId> {
+        let in_order = self.in_order.get(self.in_order.partition_point(|(it, _)| *it < token));
+        let in_order = in_order.filter(|(it, _)| *it == token).map(|(_, holder)| holder);
+        in_order.or(self.late.get(&token)).map(|(client, _)| *client)
+    }
+
     /// Records a grant, and returns the first recipient of its token.
     fn insert(&mut self, token: Token, holder: (NodeId, Turn)) -> (NodeId, Turn) {
         match self.in_order.get(self.in_order.partition_point(|(known, _)| *known < token)) {
@@ -329,8 +336,10 @@ impl Invariants {
     }
 
     fn note_read(&mut self, reader: NodeId, storage: &files::Storage) {
-        for (file, token) in &storage.fetched {
-            let is_unfenced = *token > storage.highest(file);
+        for (file, token) in storage.fetched.get(&reader).into_iter().flat_map(|it| it.iter()) {
+            let first = self.grants.get(file).and_then(|it| it.recipient(*token));
+            let is_unfenced =
+                *token > storage.highest(file) || first.is_some_and(|it| it != reader);
             if is_unfenced && self.unfenced_reads.get(file).is_none_or(|(known, _)| known <= token)
             {
                 self.unfenced_reads.insert(file.clone(), (*token, reader));
@@ -340,14 +349,18 @@ impl Invariants {
 
     /// Finds a write by a former holder of a file that the next holder has already read.
     fn overtaken_write(&self, record: &files::Record, store: NodeId) -> Option<Finding> {
-        let files::Record::Written(_, writes) = record else { return None };
+        let files::Record::Written(id, writes) = record else { return None };
         writes.iter().find_map(|write| {
             let &(token, reader) = self.unfenced_reads.get(&write.file)?;
-            (write.token < token).then(|| {
+            let had_it_first =
+                id.client != reader && self.grants.get(&write.file)?.recipient(token) == Some(id.client);
+            (write.token < token || write.token == token && had_it_first).then(|| {
                 let statement = format!(
                     "Storage accepts a write with token {} after {} has read “{}” with token {token}.",
- write.token, self.client_names.of(reader), write.file
-);
+                    write.token,
+                    self.client_names.of(reader),
+                    write.file
+                );
                 let hold = Event::Hold.cited().at(reader).index(token.0);
                 violation(Found::Older(statement), store).cite(hold)
             })

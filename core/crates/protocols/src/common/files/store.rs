@@ -176,8 +176,8 @@ pub struct Storage {
     place: u64,
     /// The latest writes, for display.
     shown: Vec<(Token, Text)>,
-    /// The files and tokens of the latest fetch that it has answered, for the checker.
-    pub(crate) fetched: Vec<(Text, Token)>,
+    /// For the checker, the files and tokens of each client's latest fetch that was answered.
+    pub(crate) fetched: LiteMap<NodeId, Rc<[(Text, Token)]>>,
 }
 
 /// How many writes are kept for display.
@@ -197,7 +197,7 @@ impl Storage {
             sessions: LiteMap::new(),
             place: 0,
             shown: Vec::new(),
-            fetched: Vec::new(),
+            fetched: LiteMap::new(),
         };
         let mut order = Vec::new();
         for record in records {
@@ -338,7 +338,7 @@ impl Storage {
         Outcome { told: Some(told), ..Outcome::default() }
     }
 
-    fn on_fetch(&mut self, id: RequestId, attempt: u64, files: &[(Text, Token)]) -> Outcome {
+    fn on_fetch(&mut self, id: RequestId, attempt: u64, files: &Rc<[(Text, Token)]>) -> Outcome {
         if let Some(known) = self.known(id) {
             return known;
         }
@@ -349,14 +349,14 @@ impl Storage {
             {
                 return self.refusal(id, attempt, file, *token);
             }
-            for (file, token) in files {
+            for (file, token) in files.iter() {
                 if *token > self.highest(file) && self.guard.tokens && self.guard.forward {
                     self.note(file, *token);
                     out.records.push(Record::Seen(file.clone(), *token));
                 }
             }
         }
-        self.fetched = files.to_vec();
+        self.fetched.insert(id.client, files.clone());
         let files = files.iter().map(|(file, _)| self.file(file)).collect();
         out.told = Some(Told::Fetched { id, attempt, files });
         out
