@@ -155,6 +155,6 @@ fn each_rule_that_chooses_steps_raises_a_score() {
     }
     assert!(idle.is_empty(), "no score falls without {idle:?}");
     let share = |kind| 100 * scores[0][kind].0 / scores[0][kind].1;
-    assert!(share("labelled steps") >= 95);
+    assert_eq!(share("labelled steps"), 100);
     assert!(share("bugs named") >= 95 && share("cited instants") >= 95);
 }

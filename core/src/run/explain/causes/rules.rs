@@ -113,11 +113,22 @@ fn cited_by_check(chooser: &mut Chooser) {
 
 /// The events whose times the explanation gives, except a fault that a replay has shown to be needless.
 fn instants_in_explanation(chooser: &mut Chooser) {
-    for id in instants::cited(chooser.run, &chooser.phrases, chooser.failure, chooser.past) {
+    let cited = instants::cited(chooser.run, &chooser.phrases, chooser.failure, chooser.past);
+    for &id in &cited {
         let id = chooser.most_telling(id);
         let fault = chooser.run.trace.get(id).and_then(|event| chooser.fault_of(id, &event));
         if fault.is_none_or(|it| it.need != Need::Needless) {
             chooser.add(id);
+        }
+    }
+    // One step may do two things that it names, such as to end a timeout and to deliver again.
+    for &id in &cited {
+        let mark = chooser.run.trace.get(id).filter(|it| it.what == Kind::Mark);
+        if let Some((text, _)) = mark.and_then(|it| chooser.phrases.event(id, &it))
+            && let Some(step) = chooser.position(id).map(|at| &mut chooser.steps[at])
+            && step.event.is_some_and(|shown| id < shown && cited.contains(&shown))
+        {
+            step.text = alloc::format!("{text} {}", step.text);
         }
     }
 }
