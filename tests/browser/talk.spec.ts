@@ -30,13 +30,23 @@ test("a remote steps through the captions in full screen", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, "./#forgotten-vote");
   const before = await page.getByRole("region", { name: "Stage" }).boundingBox();
+  const keys = page.getByText("Escape leaves");
+  // The keyboard hints go after a moment, so the page itself looks for them in every frame.
+  const hasShownKeys = await page.locator("happens-before").evaluateHandle((player) => {
+    const seen = { isVisible: false };
+    const look = () => {
+      const hints = player.shadowRoot?.querySelector(".talk-how");
+      seen.isVisible = hints?.checkVisibility({ visibilityProperty: true }) ?? false;
+      if (!seen.isVisible) requestAnimationFrame(look);
+    };
+    look();
+    return seen;
+  });
   await page.keyboard.press("p");
   await expect(page.locator(".head")).toBeHidden();
   const stage = page.getByRole("region", { name: "Stage" });
   await expect.poll(() => stage.boundingBox()).toEqual({ x: 0, y: 0, width: 1280, height: 720 });
-  // The keyboard hints are shown while the pointer is visible.
-  const keys = page.getByText("Escape leaves");
-  await expect(keys).toBeVisible();
+  await expect.poll(() => hasShownKeys.evaluate((seen) => seen.isVisible)).toBe(true);
 
   const caption = page.locator(".caption");
   await page.keyboard.press("Home");
@@ -51,9 +61,11 @@ test("a remote steps through the captions in full screen", async ({ page }) => {
   await expect(caption).toHaveText(second ?? "");
   await expect(keys).toBeHidden();
   expect(await smallerThan(page, SMALLEST_TEXT_PX)).toEqual([]);
-  await page.mouse.move(300, 300);
-  await page.mouse.move(320, 310);
-  await expect(keys).toBeVisible();
+  await expect(async () => {
+    await page.mouse.move(300, 300);
+    await page.mouse.move(320, 310);
+    await expect(keys).toBeVisible({ timeout: 1000 });
+  }).toPass();
 
   await page.keyboard.press("b");
   await expect(page.getByRole("status", { name: "The screen is blank" })).toBeVisible();
