@@ -11,6 +11,7 @@ use std::sync::Once;
 thread_local! {
     static IS_CATCHING: Cell<bool> = const { Cell::new(false) };
     static LAST_PANIC: RefCell<String> = const { RefCell::new(String::new()) };
+    static STUCK: RefCell<Option<String>> = const { RefCell::new(None) };
     static LOCATIONS: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
 }
 
@@ -69,6 +70,24 @@ pub fn our_fault(description: &str) -> String {
 /// Call this before each run.
 pub fn forget_panics() {
     LOCATIONS.with_borrow_mut(BTreeMap::clear);
+    STUCK.take();
+}
+
+/// Ends the run, because a node's code does not return. Each replay would wait as long, so this failure is
+/// neither shrunk nor recorded.
+pub fn give_up(statement: String) -> ! {
+    STUCK.set(Some(statement));
+    resume_panic(None, Some("it is stuck"))
+}
+
+/// Whether the current run has been [given up](give_up).
+pub fn has_given_up() -> bool {
+    STUCK.with_borrow(Option::is_some)
+}
+
+/// The statement of [`give_up`], if the run has ended in that way.
+pub fn take_stuck() -> Option<String> {
+    STUCK.take()
 }
 
 fn remember(info: &PanicHookInfo<'_>) {

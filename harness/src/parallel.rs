@@ -1,6 +1,7 @@
 //! Runs seeds on several threads, with results that do not depend on the number of threads. The
 //! harness, the command and the repository's tests share this module; it is not a stable interface.
 
+use crate::hosts;
 use std::ops::Range;
 use std::panic::resume_unwind;
 use std::sync::{Mutex, PoisonError};
@@ -15,7 +16,12 @@ pub fn cores() -> usize {
 /// results. A panic on any thread is passed on.
 pub fn on_threads<T: Send>(threads: usize, work: impl Fn() -> T + Sync) -> Vec<T> {
     thread::scope(|scope| {
-        let others: Vec<_> = (1..threads).map(|_| scope.spawn(&work)).collect();
+        let (context, work) = (hosts::context(), &work);
+        let spawn = |_| {
+            let context = context.clone();
+            scope.spawn(move || hosts::with_context(context, work))
+        };
+        let others: Vec<_> = (1..threads).map(spawn).collect();
         let own = work();
         let others = others.into_iter().map(|it| it.join().unwrap_or_else(|it| resume_unwind(it)));
         std::iter::once(own).chain(others).collect()

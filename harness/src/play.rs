@@ -5,9 +5,12 @@ use crate::Harness;
 use crate::clients::{is_store, silence, survival};
 use crate::effects::Effects;
 use crate::endings;
-use crate::guard::{caught, forget_panics, is_our_panic, our_fault, panic_location};
+use crate::guard::{caught, forget_panics, is_our_panic, our_fault, panic_location, take_stuck};
+use crate::library::MESSAGE;
+use crate::library::sockets::has_sockets;
 use crate::liveness::Liveness;
 use crate::properties::{EarlyEnd, Property, Watch};
+use crate::summary::TRAFFIC;
 use happens_before::check;
 use happens_before::declare::CheckKind;
 use happens_before::explore::vary::{MessageType, Scope, Variation};
@@ -291,7 +294,14 @@ impl<P: Protocol> Harness<P> {
         // Processes may also panic when they are dropped.
         let dropped = caught(|| drop(run));
         let played = played.and_then(|played| dropped.map(|()| played));
-        Ok(Played { steps, digest, ..played.unwrap_or_else(|message| failed(now_us, &message)) })
+        let played = match take_stuck() {
+            Some(statement) => {
+                let found = Some(Finding::new(ENDS, statement, now_us, Detector::Run));
+                Played { found, ..Played::default() }
+            }
+            None => played.unwrap_or_else(|message| failed(now_us, &message)),
+        };
+        Ok(Played { steps, digest, ..played })
     }
 }
 
@@ -301,6 +311,8 @@ struct Observers<'a> {
     counter: Counter,
     effects: Effects,
     seen: EventId,
+    /// How many messages with data the servers have sent.
+    sent: u64,
     /// When a server last started.
     booted_us: u64,
     /// When the faults ended after which a store's silence has been judged.
@@ -312,7 +324,15 @@ impl<'a> Observers<'a> {
         let (watch, counter) =
             (Watch::new(properties, liveness, run.world()), Counter::new(run.declaration()));
         let effects = Effects::default();
-        Observers { watch, counter, effects, seen: 0, booted_us: 0, silence_judged_us: None }
+        Observers {
+            watch,
+            counter,
+            effects,
+            seen: 0,
+            sent: 0,
+            booted_us: 0,
+            silence_judged_us: None,
+        }
     }
 
     /// Judges a run that stays as it is up to and including `last_us`.
@@ -336,6 +356,10 @@ impl<'a> Observers<'a> {
                 self.booted_us = event.time_us;
             }
             self.counter.take(&event);
+            if event.what == TraceEventKind::Send {
+                let kind = run.declaration().messages[usize::from(event.sub)];
+                self.sent += u64::from(kind.name == MESSAGE.name);
+            }
             // The harness stops clients with its last lines, which is no fault.
             let is_stop = event.what == TraceEventKind::Kill
                 && world.kernel.is_client(event.node)
@@ -362,6 +386,9 @@ impl<'a> Observers<'a> {
     fn tally(self, run: &Run) -> (Tally, Tally) {
         let mut tally = self.counter.tally(run.parsed(), run.world(), false);
         tally.merge(&self.effects.tally());
+        if has_sockets(run.declaration()) {
+            tally.add_times(TRAFFIC.0, TRAFFIC.1, self.sent);
+        }
         let verdicts = self.watch.count(&mut tally);
         if is_store(run.declaration()) && run.parsed().clients().next().is_some() {
             survival::count(run.world(), self.booted_us, &mut tally);

@@ -4,7 +4,7 @@ use crate::clients::is_store;
 use crate::determinism::REPEATABLE;
 use crate::failure::{Failure, LINES_SHOWN_MAX, link, log_path, scenario_path, trace_path};
 use crate::guard::{self, caught};
-use crate::library::{decoded, log_of, with_settings};
+use crate::library::{Notes, decoded, with_settings};
 use crate::play::{self, Detector, Finding};
 use crate::run_name::RunName;
 use crate::shrink::Failing;
@@ -40,6 +40,7 @@ impl<P: Protocol> Harness<P> {
         notify(&format!("\n{}\nReplay:    {}", failure.headline(), failure.replay));
         let mut shrunk = self.shrink(name, failing, notify);
         self.add_lateness(&mut shrunk);
+        self.hosts.add_names(&mut shrunk.text);
         let (recorded, settings) = with_settings(|| caught(|| self.record(&shrunk, &mut failure)));
         failure.trace = recorded.unwrap_or_else(|message| match guard::is_our_panic(&message) {
             true => Err(guard::our_fault(&message)),
@@ -83,6 +84,11 @@ impl<P: Protocol> Harness<P> {
         let is_known = matches!(detector, Detector::Check | Detector::Assumption);
         let until_us =
             if time_us == 0 && detector == Detector::Run { run.length_us() } else { time_us };
+        let until_us = until_us.min(run.end_us().unwrap_or(u64::MAX));
+        let notes = Notes::of(|| Run::among(&failing.text, Self::KNOWN).ok(), until_us);
+        for (event, sentence) in &notes.descriptions {
+            run.describe_step(*event, sentence.clone());
+        }
         if matches!(detector, Detector::Test | Detector::Deadline | Detector::Line) {
             run.seek(time_us);
             let title = format!("“{check}” is violated.");
@@ -105,7 +111,6 @@ impl<P: Protocol> Harness<P> {
             }
         }
         let extra = (!is_known).then_some(ExternalViolation { check, statement, time_us });
-        let until_us = until_us.min(run.end_us().unwrap_or(u64::MAX));
         let mut file = String::new();
         let mut json_error = None;
         record(&mut run, until_us, extra, &mut |line| match serde_json::to_string(line) {
@@ -116,7 +121,7 @@ impl<P: Protocol> Harness<P> {
             items.iter().flat_map(|it| it.split('\n')).map(String::from).collect()
         };
         failure.steps = lines(run.transcript().steps());
-        failure.log = lines(log_of(|| Run::among(&failing.text, Self::KNOWN).ok(), until_us));
+        failure.log = notes.log(&run.display_names());
         let path = trace_path(&self.name, failure.seed, &file);
         json_error.map_or_else(|| save(&path, &file), Err)?;
         match failure.log.is_empty() {

@@ -10,7 +10,8 @@ use happens_before::declare::Declaration;
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::vary::{Sampler, Scope, Stream};
 use happens_before::language::{
-    Action, Kind, ProtocolLine, SCENARIO_LINES_MAX, Scenario, Span, expand, parse, set_seed,
+    Action, Kind, ProtocolLine, SCENARIO_LINES_MAX, Scenario, Span, Statement, expand, parse,
+    set_seed,
 };
 use happens_before::world::Protocol;
 use std::ops::Range;
@@ -143,6 +144,8 @@ impl<P: Protocol> Harness<P> {
         let scope = scenario.chaos().filter(|_| sampler.is_some()).map(|(_, chaos)| {
             let mut scope = Scope::of_chaos(chaos, end_us, &scenario, P::DECLARATION);
             scope.operation = self.operations_every_us.and(Some((OPERATION, CHOICE_MAX)));
+            scope.operated.clone_from(&self.hosts.operated);
+            scope.spared.clone_from(&self.hosts.spared);
             if is_paced {
                 scope.operation_interval_us =
                     self.operations_every_us.unwrap_or(0).saturating_mul(2);
@@ -152,15 +155,27 @@ impl<P: Protocol> Harness<P> {
             }
             scope
         });
-        // The line adds the other kinds of fault, but does not know which nodes a varied run spares.
+        // The line adds the other kinds of fault, but does not know which minority a varied run may fail.
         let has_chaos = sampler
             .zip(scope.as_ref())
             .is_none_or(|(mut sampler, scope)| !scope.keeps_majority && sampler.percent(25));
-        let text = format!("{head}{operations}{}", if has_chaos { &chaos } else { "" });
+        let (socket_faults, over_us) =
+            self.hosts.socket_faults(&scenario, P::DECLARATION, &calls, end_us);
+        let chaos = match (has_chaos, self.hosts.spared.is_empty()) {
+            (false, _) => String::new(),
+            (true, true) => chaos,
+            (true, false) => {
+                let mut ended = scenario.clone();
+                ended.statements.push(Statement::new(Kind::End(end_us)));
+                self.hosts.spared_chaos(&ended, P::DECLARATION)
+            }
+        };
+        let text = format!("{head}{operations}{socket_faults}{chaos}");
         let Some(settling_us) = settling_us else {
             return (format!("{text}end {}\n", Span(end_us)), scope);
         };
         let last_us = calls.iter().map(|it| it.time_us).chain(scope.iter().map(|it| it.until_us));
+        let last_us = last_us.chain([over_us]);
         // A node whose sync has failed may exit only after the restart that chaos has planned.
         let restart_us = last_us.fold(last_action_us(&scenario, P::DECLARATION), u64::max) + 10_000;
         let (restart_us, last_lines) = match reader {

@@ -3,7 +3,7 @@
 
 use crate::Harness;
 use crate::clients::{is_store, survival};
-use crate::library::OPERATION;
+use crate::library::{NodeId, OPERATION};
 use happens_before::declare::{Argument, Declaration, Operation};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::vary::Sampler;
@@ -23,11 +23,12 @@ pub struct Call {
 }
 
 impl Call {
-    /// The call in the interval with this number.
-    fn draw(seed: u64, nodes: u64, every_us: u64, number: u64) -> Call {
+    /// The call in the interval with this number, on one of these nodes.
+    fn draw(seed: u64, nodes: &[NodeId], every_us: u64, number: u64) -> Call {
         let part = |key, high| between(draw(seed, Purpose::Generate, &[key, number]), 0, high);
         let time_us = number * every_us + part(2, every_us - 1) / 1_000 * 1_000;
-        Call { time_us, node: part(3, nodes.max(1) - 1) + 1, choice: part(4, CHOICE_MAX) }
+        let node = u64::from(nodes[part(3, nodes.len() as u64 - 1) as usize].0) + 1;
+        Call { time_us, node, choice: part(4, CHOICE_MAX) }
     }
 
     pub fn line(&self) -> String {
@@ -83,10 +84,19 @@ impl<P: Protocol> Harness<P> {
         mixes.iter().map(workload).collect()
     }
 
+    /// Which of this many nodes get operations.
+    fn operated(&self, nodes: u16) -> Vec<NodeId> {
+        match &self.hosts.operated[..] {
+            [] => (0..nodes.max(1)).map(NodeId).collect(),
+            operated => operated.to_vec(),
+        }
+    }
+
     /// The calls of a library's operation. A varied run has as many as the plain one.
     pub(crate) fn calls(&self, seed: u64, nodes: u64, sampler: Option<&mut Sampler>) -> Vec<Call> {
         let Some(every_us) = self.operations_every_us else { return Vec::new() };
-        let call = |number: u64| Call::draw(seed, nodes, every_us, number);
+        let nodes = self.operated(nodes as u16);
+        let call = |number: u64| Call::draw(seed, &nodes, every_us, number);
         let mut calls: Vec<Call> = (0..crate::micros(self.lasting) / every_us).map(call).collect();
         if let Some(sampler) = sampler {
             vary(&mut calls, sampler);
@@ -97,7 +107,8 @@ impl<P: Protocol> Harness<P> {
     /// More calls at the test's rate, strictly within this period of a scenario.
     pub(crate) fn calls_during(&self, scenario: &Scenario, period: Range<u64>) -> Vec<Call> {
         let Some(every_us) = self.operations_every_us else { return Vec::new() };
-        let call = |number| Call::draw(scenario.seed(), scenario.nodes().into(), every_us, number);
+        let nodes = self.operated(scenario.nodes());
+        let call = |number| Call::draw(scenario.seed(), &nodes, every_us, number);
         let calls = (period.start / every_us..=period.end / every_us).map(call);
         calls.filter(|it| it.time_us > period.start && it.time_us < period.end).collect()
     }

@@ -10,8 +10,6 @@ struct Member(ChitchatHandle);
 impl App for Member {
     type State = usize;
 
-    const CONNECTION_TIMEOUT: Option<Duration> = None;
-
     async fn start(network: Network, _: Disk) -> Member {
         // Tombstones are collected soon enough for that to happen during an outage.
         Member(transport::spawn(network, Duration::from_millis(500)).await)

@@ -11,22 +11,18 @@ use tokio::sync::mpsc::UnboundedSender;
 /// [`start`](App::start) again. A panic in any task fails the test.
 #[allow(async_fn_in_trait, reason = "the futures never leave the node's thread")]
 pub trait App: Sized + 'static {
-    /// What properties and recordings see. It is read after every input, so keep it small.
+    /// What properties and recordings see. It is read after every step of the node, so keep it small.
     type State: Debug + Send;
 
-    /// How long a stream survives a partition. The default is about as long as Linux tries. A program
-    /// that uses only datagrams runs faster with `None`, which leaves it without streams.
+    /// How long a connection tries to deliver something before it fails with `TimedOut`. The default is
+    /// about as long as Linux tries, and `None` is no limit.
     const CONNECTION_TIMEOUT: Option<Duration> = Some(Duration::from_secs(15 * 60));
 
     /// Whether clients send a write again after a timeout, with the same ID. See
     /// [`Store::RETRIES_WRITES`](happens_before_test::clients::Store::RETRIES_WRITES).
     const RETRIES_WRITES: bool = false;
 
-    /// tokio does not say when its next timer is due, so the node is woken this often. Timers fire in
-    /// the right order and see the right time, but what they send leaves up to this much later.
-    const TICK: Duration = Duration::from_millis(20);
-
-    /// Starts the program's tasks. It must not wait for another node or for the disk, because the node
+    /// Starts the program's tasks. It must not wait for a timer, another node or the disk, because the node
     /// has no state until it returns: connect lazily, or in a task.
     async fn start(network: Network, disk: Disk) -> Self;
 
@@ -51,6 +47,12 @@ pub trait App: Sized + 'static {
     /// The node's state. Like `start`, it must not wait for another node or for the disk, nor for a lock
     /// that a task holds while it does.
     async fn state(&self) -> Self::State;
+
+    /// The program exits if this returns.
+    #[doc(hidden)]
+    async fn main(&self) {
+        std::future::pending().await
+    }
 
     /// The text for a datagram, or for bytes on a stream that are not HTTP, in reports and recordings.
     fn describe(bytes: &[u8]) -> String {

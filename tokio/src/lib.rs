@@ -1,49 +1,47 @@
-//! Runs ordinary tokio code as a node of [`happens_before_test`].
+//! Runs ordinary tokio services, unchanged, as nodes of [`happens_before_test`].
 //!
-//! Implement [`App`] for a struct that starts your service, and give [`Tokio`] of it to the harness. Each
-//! node gets a thread with a paused runtime. The simulator hands it one input at a time and waits until
-//! all its tasks are idle, so only one thread ever runs. The guide "Test a tokio service"
+//! Give each service's entry point to [`Services`]. Its sockets, clocks, threads and entropy are then
+//! simulated, and only one thread ever runs, so every run repeats exactly. The guide "Test a tokio service"
 //! (`docs/guides/test-a-tokio-service.md`) has the set-up and an example.
 //!
 //! | Your code uses | It gets |
 //! |---|---|
-//! | [`Network::listen`] and [`Network::connect`] | Streams that behave as TCP's do |
-//! | `axum::serve`, tonic's `serve_with_incoming` | A [`Listener`], with the feature `axum` or `tonic` |
-//! | hyper-util's `Client`, tonic's `connect_with_connector_lazy` | A `Connector`, with the feature `hyper` or `tonic` |
-//! | [`Network::send`] and [`Network::recv`] | Datagrams that may be lost, late or duplicated |
-//! | [`Disk`] | Records, of which a power cut loses those that were not synced |
+//! | `tokio::net` and `std::net`, and so reqwest, axum, hyper and tonic | TCP and UDP between the nodes, with Linux's errors |
 //! | `tokio::time`, `std::time` | The node's clocks, which drift and jump |
-//! | `select!`, `HashMap`, `rand`, `uuid` | Entropy that follows from the seed |
+//! | `spawn_blocking`, `std::thread` | Threads that take turns in an order that follows from the seed |
+//! | `select!`, `HashMap`, `rand` | Entropy that follows from the seed |
+//! | [`Disk`] | Records, of which a power cut loses those that were not synced |
 //! | `tracing` | Its events in the report of a failure, as `RUST_LOG` selects them |
 //!
-//! Code that opens sockets or files itself, or starts threads, is not simulated.
-
-#[cfg(not(all(
+//! If every node runs the same program, as the members of a cluster do, implement [`App`] and give [`Tokio`]
+//! of it to the harness.
+//!
+//! The crate replaces functions of glibc, so it is empty except on Linux for x86-64 and AArch64.
+#![cfg(all(
     target_os = "linux",
     target_env = "gnu",
     any(target_arch = "x86_64", target_arch = "aarch64")
-)))]
-compile_error!(
-    "happens-before-tokio needs Linux with glibc on x86-64 or AArch64, because it replaces the C \
-     library's clock and entropy. Run these tests in a Linux container, or make it a dependency for \
-     `cfg(target_os = \"linux\")` only."
-);
+))]
 
 mod app;
+mod asking;
 mod c_library;
-mod clock;
 mod disk;
 mod hooks;
 mod labels;
 mod log;
+mod machine;
+mod net;
 mod network;
 mod node;
 mod panics;
-mod sockets;
+mod runtime;
+mod services;
 mod stream;
 mod worker;
 
 pub use app::{App, Client};
+pub use asking::{describe_step, setting};
 pub use disk::Disk;
 pub use happens_before_test;
 #[doc(no_inline)]
@@ -54,7 +52,5 @@ pub use happens_before_test::{Cluster, Failure, Harness, NodeId};
 pub use hooks::Connector;
 pub use network::Network;
 pub use node::Tokio;
-#[doc(hidden)]
-pub use node::{Message, Timer};
+pub use services::{Host, Outcome, Services, System, shown};
 pub use stream::{Listener, Stream};
-pub use worker::setting;

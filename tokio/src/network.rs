@@ -1,24 +1,21 @@
 //! A node's view of the network: its name, its streams and its datagrams.
 
-use crate::sockets::{Shared, Sockets};
-use crate::{App, Listener, Stream, Tokio};
+use crate::machine::Machine;
+use crate::net::{address_of, host_of};
+use crate::{App, Listener, Services, Stream, Tokio};
 use happens_before_test::{Io, NodeId};
 use std::fmt::{self, Debug};
 use std::io::{self, ErrorKind};
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
-use std::sync::{Arc, MutexGuard};
+use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::Mutex;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
-
-/// The address before that of n1. No real socket is ever opened.
-const SUBNET: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 0);
+use tokio::sync::{Mutex, watch};
 
 type Datagram = (NodeId, Vec<u8>);
 
 /// A node's access to the simulated network. Clones share it.
 ///
-/// The nodes have the host names `n1`, `n2` and so on, and the addresses 10.0.0.1, 10.0.0.2 and so on.
+/// The nodes have the host names `n1`, `n2` and so on, and the addresses 127.1.0.1, 127.1.0.2 and so on.
 /// `localhost` is the node itself.
 #[derive(Clone)]
 pub struct Network(Arc<Inner>);
@@ -27,8 +24,10 @@ struct Inner {
     id: NodeId,
     nodes: u16,
     started: Duration,
-    has_streams: bool,
-    sockets: Shared,
+    machine: Arc<Machine>,
+    services: Option<Arc<Services>>,
+    /// Whether the program has been asked to stop.
+    stop: watch::Sender<bool>,
     incoming: Queue,
     outgoing: Queue,
 }
@@ -55,7 +54,7 @@ impl Network {
 
     /// A node's host name, such as `n1`.
     pub fn host(&self, node: NodeId) -> String {
-        format!("n{}", u32::from(node.0) + 1)
+        host_of(node)
     }
 
     /// The machine's monotonic clock at this start, which tells one incarnation from another.
@@ -68,31 +67,25 @@ impl Network {
     /// # Errors
     /// `AddrInUse` if this node already has a listener on the port.
     pub fn listen(&self, port: u16) -> io::Result<Listener> {
-        self.check_streams();
-        Listener::bind(self.0.sockets.clone(), port)
+        Listener::bind((address_of(self.id()), port).into())
     }
 
     /// Opens a stream to an address such as `"n1:80"`.
     ///
     /// # Errors
-    /// `ConnectionRefused` if nobody listens there or the node has crashed, and `TimedOut` if it cannot
+    /// `ConnectionRefused` if nobody listens there, and `TimedOut` if the node has no power or cannot
     /// be reached for two minutes.
     ///
     /// # Panics
-    /// If the address has no port or names no node. That is a mistake in the test, which a program that
-    /// retries would otherwise hide.
+    /// If the address has no port. One that names no node fails the test too.
     pub async fn connect(&self, address: &str) -> io::Result<Stream> {
-        self.check_streams();
-        let target = address.rsplit_once(':');
-        let target = target.and_then(|(host, port)| self.resolve(host).zip(port.parse().ok()));
-        let Some((node, port)) = target else {
-            panic!(
-                "“{address}” is no address in the simulated network. Use a host from n1 to n{} and a \
-                 port, as in “n1:80”",
-                self.0.nodes
-            )
+        let Some((host, Ok(port))) =
+            address.rsplit_once(':').map(|(host, port)| (host, port.parse::<u16>()))
+        else {
+            panic!("“{address}” has no port. Write an address such as “n1:80”")
         };
-        Stream::connect(self.0.sockets.clone(), node, port).await
+        let node = self.0.machine.lock().sockets.look_up(host).ok_or(ErrorKind::HostUnreachable)?;
+        Stream::connect((address_of(node), port).into()).await
     }
 
     /// Sends a datagram, without waiting for the disk. It may be lost, late, out of order or duplicated.
@@ -113,20 +106,29 @@ impl Network {
         self.0.incoming.1.lock().await.recv().await.expect("the network keeps a sender")
     }
 
-    pub(crate) fn new<A: App>(io: &mut Io<Tokio<A>>) -> Network {
+    pub(crate) fn new<A: App>(
+        io: &Io<Tokio<A>>,
+        machine: Arc<Machine>,
+        services: Option<Arc<Services>>,
+    ) -> Network {
         Network(Arc::new(Inner {
             id: io.id(),
             nodes: io.nodes().len() as u16,
             started: io.now(),
-            has_streams: A::CONNECTION_TIMEOUT.is_some(),
-            sockets: Shared::new(io.id(), io.rng()),
+            machine,
+            services,
+            stop: watch::Sender::new(false),
             incoming: Queue::new(),
             outgoing: Queue::new(),
         }))
     }
 
-    pub(crate) fn sockets(&self) -> MutexGuard<'_, Sockets> {
-        self.0.sockets.lock()
+    pub(crate) fn services(&self) -> Option<Arc<Services>> {
+        self.0.services.clone()
+    }
+
+    pub(crate) fn stop(&self) -> &watch::Sender<bool> {
+        &self.0.stop
     }
 
     pub(crate) fn deliver(&self, from: NodeId, bytes: Vec<u8>) {
@@ -137,23 +139,6 @@ impl Network {
         let mut sent = self.0.outgoing.1.try_lock().expect("only the worker takes them");
         std::iter::from_fn(|| sent.try_recv().ok()).collect()
     }
-
-    fn check_streams(&self) {
-        assert!(self.0.has_streams, "the node has no streams: `App::CONNECTION_TIMEOUT` is `None`");
-    }
-
-    fn resolve(&self, host: &str) -> Option<NodeId> {
-        match host.trim_matches(['[', ']']).parse::<IpAddr>() {
-            Ok(ip) if ip.is_loopback() => Some(self.id()),
-            Ok(ip) => self.nodes().find(|it| socket_address(*it, 0).ip() == ip),
-            Err(_) if host == "localhost" => Some(self.id()),
-            Err(_) => self.nodes().find(|it| self.host(*it) == host),
-        }
-    }
-}
-
-pub(crate) fn socket_address(node: NodeId, port: u16) -> SocketAddr {
-    (Ipv4Addr::from_bits(SUBNET.to_bits() + u32::from(node.0) + 1), port).into()
 }
 
 impl Debug for Network {

@@ -1,91 +1,87 @@
-//! The simulator's side of a node: it passes inputs to the node's thread, and its outputs to the [`Io`].
+//! The simulator's side of a node: it passes inputs to the program, and wakes it for its timers.
 
-use crate::app::{App, Response};
-use crate::sockets::Segment;
-use crate::worker::{Input, Step, Worker};
+use crate::app::App;
+use crate::net::{Packet, host_of};
+use crate::runtime::Call;
+use crate::worker::Worker;
 use happens_before_test::clients::{Request, Store};
-use happens_before_test::library::WriteId;
+use happens_before_test::library::sockets::{GRACE_US, OwnSockets};
+use happens_before_test::library::{TimerId, WriteId};
 use happens_before_test::{Io, Node, NodeId};
 use std::fmt::{self, Debug};
 use std::ops::Deref;
 use std::time::Duration;
 
-/// A stream from a node to itself bypasses the network, but still takes some time.
-const LOOPBACK_DELAY: Duration = Duration::from_millis(1);
+const WAS_STOPPED: &str = "it was asked to stop";
+const WAS_TOO_SLOW: &str = "it did not stop in time, and was killed";
+const HAS_FAILED: &str = "its entry point has returned an error";
 
 /// The node to give to the harness, as in `Harness::<Cluster<Tokio<MyApp>>>`. It dereferences to its
 /// state.
 pub struct Tokio<A: App> {
-    /// What [`App::state`] returned after the node's last input.
+    /// What [`App::state`] returned when the program last ran.
     pub state: A::State,
     worker: Worker<A>,
+    /// The timer that is set for the program's next deadline.
+    alarm: Option<(Duration, TimerId)>,
 }
 
-/// What nodes send to each other.
-#[derive(Clone, Debug)]
-pub struct Message(Content);
-
-#[derive(Clone, Debug)]
-enum Content {
-    Datagram(Vec<u8>),
-    Segment(Segment),
+/// What a node's timer is for.
+pub enum Timer {
+    /// The program or one of its connections has something to do.
+    Alarm,
+    /// The process ends for this reason. That is a step of its own, so that the one before keeps its effects.
+    Exit(&'static str),
 }
-
-/// What a node's timer is for: a segment that it has sent to itself, or else a tick.
-pub struct Timer(Option<Segment>);
 
 impl<A: App> Node for Tokio<A> {
-    type Message = Message;
+    type Message = Packet;
     type Timer = Timer;
 
-    const CONNECTION_TIMEOUT: Option<Duration> = A::CONNECTION_TIMEOUT;
-    const HAS_TCP_TIMING: bool = true;
+    const SOCKETS: Option<OwnSockets<Self>> = Some(OwnSockets {
+        stream_of: Packet::stream,
+        has_data: Packet::has_data,
+        refusal: Packet::refusal,
+        last_messages: Self::last_packets,
+        reset: Self::reset,
+        stop: Self::stop,
+    });
 
     fn start(io: &mut Io<Self>) -> Self {
-        const { assert!(A::TICK.as_millis() > 0, "App::TICK must be at least 1 ms") };
-        io.set_timer(A::TICK, Timer(None));
         let mut worker = Worker::spawn(io);
-        Tokio { state: send_outputs(worker.step(Input::Tick, io), io), worker }
+        let state = worker.run(io).expect("a program that has started has a state");
+        let mut node = Tokio { state, worker, alarm: None };
+        node.set_timers(io);
+        node
     }
 
-    fn on_message(&mut self, from: NodeId, Message(content): Message, io: &mut Io<Self>) {
-        match content {
-            Content::Datagram(bytes) => self.step(Input::Datagram(from, bytes), io),
-            Content::Segment(segment) => self.step(Input::Segment(from, segment), io),
-        }
+    fn on_message(&mut self, from: NodeId, packet: Packet, io: &mut Io<Self>) {
+        self.worker.receive(from, packet, io.now());
+        self.run(io);
     }
 
-    fn on_timer(&mut self, Timer(segment): Timer, io: &mut Io<Self>) {
-        match segment {
-            Some(segment) => self.step(Input::Segment(io.id(), segment), io),
-            None => {
-                io.set_timer(A::TICK, Timer(None));
-                self.step(Input::Tick, io);
+    fn on_timer(&mut self, timer: Timer, io: &mut Io<Self>) {
+        match timer {
+            Timer::Alarm => {
+                self.alarm = None;
+                self.run(io);
             }
+            Timer::Exit(reason) => io.exit(reason),
         }
     }
 
     fn on_operation(&mut self, choice: u64, io: &mut Io<Self>) {
-        self.step(Input::Operation(choice), io);
+        _ = self.worker.calls.send(Call::Operate(choice));
+        self.run(io);
     }
 
     fn on_sync(&mut self, upto: WriteId, io: &mut Io<Self>) {
-        self.step(Input::Synced(self.worker.records_up_to(upto)), io);
+        self.worker.set_synced(upto);
+        self.run(io);
     }
 
-    fn on_connect(&mut self, peer: NodeId, io: &mut Io<Self>) {
-        self.step(Input::Connected(peer), io);
-    }
-
-    fn on_disconnect(&mut self, peer: NodeId, io: &mut Io<Self>) {
-        self.step(Input::Disconnected(peer), io);
-    }
-
-    fn describe(Message(content): &Message) -> String {
-        match content {
-            Content::Datagram(bytes) => A::describe(bytes),
-            Content::Segment(segment) => segment.describe(A::describe),
-        }
+    fn describe(packet: &Packet) -> String {
+        packet.describe(A::describe)
     }
 }
 
@@ -93,34 +89,61 @@ impl<A: App> Store for Tokio<A> {
     const RETRIES_WRITES: bool = A::RETRIES_WRITES;
 
     fn on_request(&mut self, request: Request, io: &mut Io<Self>) {
-        self.step(Input::Request(request), io);
+        _ = self.worker.calls.send(Call::Serve(request));
+        self.run(io);
     }
 }
 
 impl<A: App> Tokio<A> {
-    fn step(&mut self, input: Input, io: &mut Io<Self>) {
-        self.state = send_outputs(self.worker.step(input, io), io);
+    fn run(&mut self, io: &mut Io<Self>) {
+        if let Some(state) = self.worker.run(io) {
+            self.state = state;
+        }
+        self.set_timers(io);
     }
-}
 
-/// Nothing waits for the disk: the program decides that, with [`Disk::sync`](crate::Disk::sync).
-fn send_outputs<A: App>(step: Step<A>, io: &mut Io<Tokio<A>>) -> A::State {
-    for (to, bytes) in step.datagrams {
-        io.send_datagram(to, Message(Content::Datagram(bytes)));
-    }
-    for (to, segment) in step.segments {
-        match to == io.id() {
-            true => _ = io.set_timer(LOOPBACK_DELAY, Timer(Some(segment))),
-            false => io.send_at_once(to, Message(Content::Segment(segment))),
+    fn set_timers(&mut self, io: &mut Io<Self>) {
+        if self.worker.machine.lock().threads.has_main_ended() {
+            let reason =
+                if *self.worker.network.stop().borrow() { WAS_STOPPED } else { HAS_FAILED };
+            io.set_timer(Duration::ZERO, Timer::Exit(reason));
+        }
+        let deadline = self.worker.deadline();
+        if deadline != self.alarm.map(|it| it.0) {
+            self.alarm.into_iter().for_each(|(_, id)| io.cancel_timer(id));
+            self.alarm = deadline
+                .map(|time| (time, io.set_timer(time.saturating_sub(io.now()), Timer::Alarm)));
         }
     }
-    for response in step.responses {
-        match response {
-            Response::Reply(request, reply) => io.reply_at_once(request, reply),
-            Response::Redirect(request, to) => io.redirect(request, to),
-        }
+
+    fn last_packets(&mut self) -> Vec<(NodeId, Packet)> {
+        let kernel = &mut *self.worker.machine.lock();
+        kernel.sockets.close_all(kernel.clocks.now)
     }
-    step.state
+
+    fn reset(&mut self, choice: u64, io: &mut Io<Self>) {
+        self.worker.machine.lock().sockets.reset(choice);
+        self.run(io);
+    }
+
+    /// As with SIGTERM, a program that does not listen for it ends at once.
+    fn stop(&mut self, io: &mut Io<Self>) {
+        let (stop, name) = (self.worker.network.stop(), host_of(io.id()));
+        let (wait, reason, sentence) = match stop.is_closed() {
+            false => {
+                (Duration::from_micros(GRACE_US), WAS_TOO_SLOW, format!("{name} is asked to stop."))
+            }
+            true => (
+                Duration::ZERO,
+                WAS_STOPPED,
+                format!("{name} is asked to stop, but does not await `stopping`."),
+            ),
+        };
+        stop.send_replace(true);
+        self.worker.machine.lock().news.descriptions.push(sentence);
+        io.set_timer(wait, Timer::Exit(reason));
+        self.run(io);
+    }
 }
 
 impl<A: App> Deref for Tokio<A> {

@@ -1,13 +1,9 @@
-//! Keeps the first panic on a node's thread for the report, instead of printing it.
+//! Keeps the first panic on a node's threads for the report, instead of printing it.
 
-use std::cell::{Cell, RefCell};
+use crate::machine::Thread;
+use std::cell::RefCell;
 use std::panic::{self, AssertUnwindSafe, PanicHookInfo};
 use std::sync::Once;
-
-/// What tokio says if code opens a real socket.
-const NO_IO_DRIVER: &str = "IO is disabled";
-const USE_THE_NETWORK: &str = "the code has opened a real socket, which is not simulated. Give it a \
-                               listener, a stream or a connector from `Network` instead";
 
 #[derive(Default)]
 pub struct Panic {
@@ -16,21 +12,24 @@ pub struct Panic {
 }
 
 thread_local! {
-    static IS_NODE: Cell<bool> = const { Cell::new(false) };
     static FIRST: RefCell<Option<Panic>> = const { RefCell::new(None) };
 }
 
-/// Runs a node's thread. The panic of a task makes the runtime panic too, so the first one counts.
-pub fn caught(run: impl FnOnce()) -> Result<(), Panic> {
+/// Runs a node's main thread. The panic of a task makes the runtime panic too, so the first one counts.
+pub fn caught<T>(run: impl FnOnce() -> T) -> Result<T, Panic> {
+    panic::catch_unwind(AssertUnwindSafe(run)).map_err(|_| FIRST.take().unwrap_or_default())
+}
+
+/// Call this before a node starts.
+pub fn prepare() {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
         let other_hook = panic::take_hook();
-        panic::set_hook(Box::new(
-            move |info| if IS_NODE.get() { remember(info) } else { other_hook(info) },
-        ));
+        panic::set_hook(Box::new(move |info| match Thread::current() {
+            Some(thread) => remember(&thread, info),
+            None => other_hook(info),
+        }));
     });
-    IS_NODE.set(true);
-    panic::catch_unwind(AssertUnwindSafe(run)).map_err(|_| FIRST.take().unwrap_or_default())
 }
 
 /// Forgets a panic that the program has caught itself.
@@ -38,11 +37,13 @@ pub fn forget() {
     FIRST.take();
 }
 
-fn remember(info: &PanicHookInfo<'_>) {
-    let explained = |message: &str| {
-        if message.contains(NO_IO_DRIVER) { USE_THE_NETWORK } else { message }.into()
+fn remember(thread: &Thread, info: &PanicHookInfo<'_>) {
+    let panic = Panic {
+        location: info.location().map(|it| it.to_string()),
+        message: info.payload_as_str().map(String::from),
     };
-    let (location, message) =
-        (info.location().map(|it| it.to_string()), info.payload_as_str().map(explained));
-    _ = FIRST.try_with(|first| _ = first.borrow_mut().get_or_insert(Panic { location, message }));
+    match thread.is_main() {
+        true => _ = FIRST.try_with(|first| _ = first.borrow_mut().get_or_insert(panic)),
+        false => _ = thread.lock().news.failure.get_or_insert(panic),
+    }
 }

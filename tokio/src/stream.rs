@@ -1,35 +1,28 @@
-//! The listener and the stream that a program holds.
+//! The listener and the stream of [`Network`](crate::Network). They are tokio's own, on the simulated sockets.
 
-use crate::network::socket_address;
-use crate::sockets::{Shared, StreamId};
+use crate::net::node_at;
 use happens_before_test::NodeId;
-use std::fmt::{self, Debug};
 use std::future::poll_fn;
-use std::io::{self, ErrorKind};
+use std::io;
 use std::net::SocketAddr;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
-use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
-
-/// How long Linux tries to reach a host.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(127);
-/// A node that is down refuses a stream after this time, so that a loop of attempts lets time pass.
-const REFUSAL_DELAY: Duration = Duration::from_millis(10);
-/// The end that opens a stream has one of the ports from this one on.
-const FIRST_EPHEMERAL_PORT: u16 = 49_152;
+use tokio::net::{TcpListener, TcpStream};
 
 /// Accepts streams on one port, until it is dropped. It is also a `futures` stream of them, as tonic's
 /// `serve_with_incoming` expects.
+#[derive(Debug)]
 pub struct Listener {
-    sockets: Shared,
-    port: u16,
+    listener: TcpListener,
+    address: SocketAddr,
 }
 
 impl Listener {
-    pub(crate) fn bind(sockets: Shared, port: u16) -> io::Result<Listener> {
-        sockets.lock().listen(port)?;
-        Ok(Listener { sockets, port })
+    pub(crate) fn bind(address: SocketAddr) -> io::Result<Listener> {
+        let listener = std::net::TcpListener::bind(address)?;
+        listener.set_nonblocking(true)?;
+        Ok(Listener { address: listener.local_addr()?, listener: TcpListener::from_std(listener)? })
     }
 
     /// Waits for the next stream, and returns it with its peer's address. It is safe to cancel.
@@ -44,12 +37,13 @@ impl Listener {
 
     /// The node's address, with the listener's port.
     pub fn local_addr(&self) -> SocketAddr {
-        socket_address(self.sockets.lock().id, self.port)
+        self.address
     }
 
-    pub(crate) fn poll_accept(&self, cx: &Context<'_>) -> Poll<Stream> {
-        let id = ready!(self.sockets.lock().poll_accept(self.port, cx));
-        Poll::Ready(Stream { sockets: self.sockets.clone(), id, port: self.port })
+    pub(crate) fn poll_accept(&self, cx: &mut Context<'_>) -> Poll<Stream> {
+        let (stream, peer) =
+            ready!(self.listener.poll_accept(cx)).expect("a simulated listener does not fail");
+        Poll::Ready(Stream { stream, own: self.address, peer })
     }
 }
 
@@ -61,106 +55,60 @@ impl futures_util::Stream for Listener {
     }
 }
 
-impl Drop for Listener {
-    fn drop(&mut self) {
-        self.sockets.lock().stop_listening(self.port);
-    }
-}
-
-impl Debug for Listener {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("Listener").field(&self.local_addr()).finish()
-    }
-}
-
-/// A stream of bytes to another node, which behaves as a TCP connection does.
-///
-/// Bytes arrive once and in order, but not always in the pieces in which they were written. A partition
-/// stalls the stream, and a writer waits once 256 KiB are unread. When the peer crashes, the bytes that
-/// are under way are lost, and the stream fails with `ConnectionReset` within 100 ms.
+/// A TCP connection to another node.
+#[derive(Debug)]
 pub struct Stream {
-    sockets: Shared,
-    id: StreamId,
-    /// The listener's port.
-    port: u16,
+    stream: TcpStream,
+    own: SocketAddr,
+    peer: SocketAddr,
 }
 
 impl Stream {
-    pub(crate) async fn connect(sockets: Shared, peer: NodeId, port: u16) -> io::Result<Stream> {
-        let Some(id) = sockets.lock().connect(peer, port) else {
-            tokio::time::sleep(REFUSAL_DELAY).await;
-            return Err(ErrorKind::ConnectionRefused.into());
-        };
-        let stream = Stream { sockets, id, port };
-        let connected = poll_fn(|cx| stream.sockets.lock().poll_connected(id, cx));
-        tokio::time::timeout(CONNECT_TIMEOUT, connected).await??;
-        Ok(stream)
+    pub(crate) async fn connect(peer: SocketAddr) -> io::Result<Stream> {
+        let stream = TcpStream::connect(peer).await?;
+        Ok(Stream { own: stream.local_addr()?, peer, stream })
     }
 
     /// The node at the other end.
     pub fn peer(&self) -> NodeId {
-        self.id.peer
+        node_at(self.peer.ip()).expect("the peer is a node")
     }
 
     /// The address of the other end.
     pub fn peer_addr(&self) -> SocketAddr {
-        socket_address(self.id.peer, self.port_of(!self.id.is_opener))
+        self.peer
     }
 
     /// The address of this end.
     pub fn local_addr(&self) -> SocketAddr {
-        socket_address(self.sockets.lock().id, self.port_of(self.id.is_opener))
-    }
-
-    fn port_of(&self, is_opener: bool) -> u16 {
-        if is_opener { FIRST_EPHEMERAL_PORT | self.id.number as u16 } else { self.port }
+        self.own
     }
 }
 
 impl AsyncRead for Stream {
     fn poll_read(
-        self: Pin<&mut Self>,
+        mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
         buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
-        // As tokio's own sockets do, this yields now and then, even if it is always ready.
-        let turn = ready!(tokio::task::coop::poll_proceed(cx));
-        let read = ready!(self.sockets.lock().poll_read(self.id, buffer.remaining(), cx));
-        turn.made_progress();
-        Poll::Ready(read.map(|bytes| buffer.put_slice(&bytes)))
+        Pin::new(&mut self.stream).poll_read(cx, buffer)
     }
 }
 
 impl AsyncWrite for Stream {
     fn poll_write(
-        self: Pin<&mut Self>,
+        mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
-        let turn = ready!(tokio::task::coop::poll_proceed(cx));
-        let written = ready!(self.sockets.lock().poll_write(self.id, bytes, cx));
-        turn.made_progress();
-        Poll::Ready(written)
+        Pin::new(&mut self.stream).poll_write(cx, bytes)
     }
 
-    fn poll_flush(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Poll::Ready(Ok(()))
+    fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.stream).poll_flush(cx)
     }
 
-    fn poll_shutdown(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<io::Result<()>> {
-        self.sockets.lock().shut_down(self.id);
-        Poll::Ready(Ok(()))
-    }
-}
-
-impl Drop for Stream {
-    fn drop(&mut self) {
-        self.sockets.lock().drop_stream(self.id);
-    }
-}
-
-impl Debug for Stream {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("Stream").field(&self.local_addr()).field(&self.peer_addr()).finish()
+    fn poll_shutdown(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.stream).poll_shutdown(cx)
     }
 }

@@ -1,287 +1,172 @@
-//! A node's thread, with its paused runtime. It runs only while the simulator waits for it.
+//! The simulator's handle on a node's program, which runs only while the simulator waits for it.
 
-use crate::app::{App, Client, Response};
-use crate::clock::{self, Following, Reading};
-use crate::panics::{self, Panic};
-use crate::sockets::Segment;
-use crate::{Disk, Network, Tokio, c_library, log};
-use futures_util::future::{FutureExt, LocalBoxFuture};
-use futures_util::stream::{FuturesUnordered, StreamExt};
-use happens_before_test::clients::Request;
-use happens_before_test::library::{WriteId, resume_panic};
+use crate::app::{App, Response};
+use crate::machine::{Clocks, Ending, Machine};
+use crate::net::{Packet, host_of};
+use crate::panics::Panic;
+use crate::runtime::{self, Call, Output, Parts};
+use crate::{Disk, Network, Tokio, services};
+use happens_before_test::library::{WriteId, give_up, resume_panic};
 use happens_before_test::{Io, NodeId};
-use rand_core::Rng;
-use std::cell::{Cell, RefCell};
 use std::fmt::{self, Debug};
-use std::future::poll_fn;
-use std::pin::pin;
 use std::sync::{Arc, mpsc};
-use std::task::Poll;
-use std::thread;
 use std::time::Duration;
-use tokio::runtime::{Builder, Runtime};
-use tokio::sync::Notify;
-use tokio::sync::mpsc::unbounded_channel;
+use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
+use tokio::sync::oneshot;
 
-/// If `start` or `state` has not returned after this much virtual time, it waits for an input.
-const CALL_TIME_MAX: Duration = Duration::from_secs(60);
-/// If tasks are polled this often for one input, one of them never waits.
-const POLLS_MAX: u32 = 1_000_000;
-/// As much as a main thread has, because unoptimised futures are large.
-const STACK_BYTES: usize = 8 << 20;
-
-pub enum Input {
-    Tick,
-    Datagram(NodeId, Vec<u8>),
-    Segment(NodeId, Segment),
-    Connected(NodeId),
-    Disconnected(NodeId),
-    Operation(u64),
-    Request(Request),
-    /// This many records have been synced since the start.
-    Synced(u64),
-}
-
-/// What the program has sent after an input, and its new state.
-pub struct Step<A: App> {
-    pub datagrams: Vec<(NodeId, Vec<u8>)>,
-    pub segments: Vec<(NodeId, Segment)>,
-    pub responses: Vec<Response>,
-    pub state: A::State,
-}
-
-/// What the node's thread says to the simulator.
-enum Output<A: App> {
-    Setting(Question),
-    Logged(Vec<String>),
-    Idle(Step<A>),
-    Panicked(Panic),
-}
-
-/// Asks which of these values a setting has.
-struct Question {
-    name: String,
-    values: Vec<Value>,
-    answer: mpsc::Sender<usize>,
-}
-
-/// The place of a setting's value, and its `Debug` output.
-#[derive(Clone)]
-struct Value(usize, String);
-
-impl Debug for Value {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.1)
-    }
-}
-
-type Ask = Box<dyn Fn(Question)>;
-
-thread_local! {
-    static ASK: RefCell<Option<Ask>> = const { RefCell::new(None) };
-    /// How often tasks have been polled since the last input.
-    static POLLS: Cell<u32> = const { Cell::new(0) };
-}
-
-/// One of these values for a setting of the program, such as a timeout or the size of a batch. The run's
-/// seed and the name decide which, so all nodes get the same, also after a restart. The report of a
-/// failure lists the values.
-///
-/// # Panics
-/// If there are no values, or if it is not called from a node's code.
-#[track_caller]
-pub fn setting<T: Clone + Debug>(name: &str, values: &[T]) -> T {
-    assert!(!values.is_empty(), "the setting “{name}” has no value to draw");
-    let texts = values.iter().enumerate().map(|(place, it)| Value(place, format!("{it:?}")));
-    let (answer, drawn) = mpsc::channel();
-    let question = Question { name: name.to_string(), values: texts.collect(), answer };
-    let is_asked = ASK.with_borrow(|ask| ask.as_ref().map(|ask| ask(question)).is_some());
-    assert!(is_asked, "the setting “{name}” is drawn outside a node. Draw it in `App::start`");
-    // Nobody answers a node that has crashed, and nothing that it does then has any effect.
-    values[drawn.recv().unwrap_or(0)].clone()
-}
-
-/// The simulator's handle on a node's thread.
 pub struct Worker<A: App> {
-    channels: Option<Channels<A>>,
-    thread: Option<thread::JoinHandle<()>>,
+    pub machine: Arc<Machine>,
+    pub network: Network,
+    pub calls: UnboundedSender<Call>,
+    outputs: mpsc::Receiver<Output<A>>,
+    responses: UnboundedReceiver<Response>,
+    /// The program ends when this is dropped.
+    power: Option<oneshot::Sender<()>>,
+    /// The method of the program that has been called and has not returned.
+    open_method: Option<&'static str>,
+    is_stuck: bool,
     disk: Disk,
     /// The ID before that of the first record since the start.
     first_write: WriteId,
 }
 
-struct Channels<A: App> {
-    inputs: mpsc::Sender<(Reading, Input)>,
-    outputs: mpsc::Receiver<Output<A>>,
+/// A text whose `Debug` output is the text itself.
+#[derive(Clone)]
+struct Verbatim(String);
+
+impl Debug for Verbatim {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
 }
 
 impl<A: App> Worker<A> {
     pub fn spawn(io: &mut Io<Tokio<A>>) -> Worker<A> {
-        log::prepare();
-        let ((inputs, its_inputs), (its_outputs, outputs)) = (mpsc::channel(), mpsc::channel());
-        let (mut random, disk) = (io.rng(), Disk::open(io));
-        let (network, its_disk) = (Network::new(io), disk.clone());
-        let (started, is_logging) = (reading(io), io.is_logging());
-        let body = move || {
-            let seed = random.next_u64();
-            c_library::seed(random);
-            clock::start(started);
-            let _subscriber = log::capture(is_logging);
-            let questions = its_outputs.clone();
-            ASK.set(Some(Box::new(move |it| _ = questions.send(Output::Setting(it)))));
-            let ended = panics::caught(|| {
-                let idle = Arc::new(Notify::new());
-                let program = run::<A>(network, its_disk, &idle, its_inputs, &its_outputs);
-                runtime(seed, idle.clone()).block_on(program);
-            });
-            if let Err(panic) = ended {
-                _ = its_outputs.send(Output::Logged(log::take()));
-                _ = its_outputs.send(Output::Panicked(panic));
-            }
+        let programs = services::programs_of(io);
+        let names = programs.as_ref().map_or_default(|it| it.names());
+        let machine = Machine::new(io, &names, A::CONNECTION_TIMEOUT);
+        let (network, disk) = (Network::new(io, machine.clone(), programs), Disk::open(io));
+        let ((calls, its_calls), (its_responses, responses)) =
+            (unbounded_channel(), unbounded_channel());
+        let ((its_outputs, outputs), (power, its_power)) = (mpsc::channel(), oneshot::channel());
+        let parts = Parts {
+            network: network.clone(),
+            disk: disk.clone(),
+            calls: its_calls,
+            responses: its_responses,
+            outputs: its_outputs,
+            power: its_power,
         };
-        let thread = thread::Builder::new().stack_size(STACK_BYTES).spawn(body);
+        runtime::spawn::<A>(machine.add_thread(), io.random(0..=u64::MAX), parts);
         Worker {
-            channels: Some(Channels { inputs, outputs }),
-            thread: Some(thread.expect("the system starts a thread for each node")),
+            machine,
+            network,
+            calls,
+            outputs,
+            responses,
+            power: Some(power),
+            open_method: Some("start"),
+            is_stuck: false,
             disk,
             first_write: WriteId::NONE,
         }
     }
 
-    /// Gives the program an input, and waits until all its tasks are idle.
-    pub fn step(&mut self, input: Input, io: &mut Io<Tokio<A>>) -> Step<A> {
-        let Channels { inputs, outputs } = self.channels.as_ref().expect("it has not crashed");
-        _ = inputs.send((reading(io), input));
-        loop {
-            match outputs.recv().expect("the node's thread answers") {
-                Output::Setting(it) => _ = it.answer.send(io.setting(&it.name, &it.values).0),
-                Output::Logged(lines) => lines.iter().for_each(|line| io.log(line)),
-                Output::Panicked(it) => resume_panic(it.location, it.message.as_deref()),
-                Output::Idle(step) => {
-                    self.first_write = self.disk.flush(io).unwrap_or(self.first_write);
-                    return step;
-                }
+    /// Lets the program run until it is idle, and passes on all that it has done. Returns its new state, if it has run.
+    pub fn run(&mut self, io: &mut Io<Tokio<A>>) -> Option<A::State> {
+        self.machine.lock().clocks = Clocks::of(io);
+        // A connection that times out now must wake its reader.
+        self.send_packets(io);
+        if let Ending::Stuck(place) = self.machine.step() {
+            self.is_stuck = true;
+            let name = self.machine.lock().sockets.addresses.names.get(io.id().index()).cloned();
+            give_up(format!("{} {place}", name.unwrap_or_else(|| host_of(io.id()))));
+        }
+        self.report_news(io);
+        self.send_packets(io);
+        while let Ok(response) = self.responses.try_recv() {
+            match response {
+                Response::Reply(request, reply) => io.reply_at_once(request, reply),
+                Response::Redirect(request, to) => io.redirect(request, to),
             }
+        }
+        self.first_write = self.disk.flush(io).unwrap_or(self.first_write);
+        self.take_state()
+    }
+
+    /// When the program or one of its connections next has something to do by itself.
+    pub fn deadline(&self) -> Option<Duration> {
+        let kernel = self.machine.lock();
+        kernel.threads.deadline().into_iter().chain(kernel.sockets.deadline()).min()
+    }
+
+    pub fn receive(&self, from: NodeId, packet: Packet, now: Duration) {
+        match packet.into_portless() {
+            Ok(bytes) => self.network.deliver(from, bytes),
+            Err(packet) => self.machine.lock().sockets.receive(from, &packet, now),
         }
     }
 
-    /// How many records the node has written since its start, up to and including this one.
-    pub fn records_up_to(&self, write: WriteId) -> u64 {
-        write.0 - self.first_write.0
+    pub fn set_synced(&self, upto: WriteId) {
+        self.disk.set_synced(upto.0 - self.first_write.0);
+    }
+
+    /// Nothing waits for the disk: the program decides that, with [`Disk::sync`].
+    fn send_packets(&self, io: &mut Io<Tokio<A>>) {
+        let datagrams = self
+            .network
+            .take_datagrams()
+            .into_iter()
+            .map(|(to, it)| (to, Packet::without_ports(it)));
+        let packets = self.machine.lock().sockets.take_packets(io.now());
+        datagrams.chain(packets).for_each(|(to, packet)| io.send_datagram(to, packet));
+    }
+
+    fn report_news(&self, io: &Io<Tokio<A>>) {
+        let mut kernel = self.machine.lock();
+        let (mut news, mistake) = (std::mem::take(&mut kernel.news), kernel.sockets.mistake.take());
+        news.descriptions.append(&mut kernel.sockets.descriptions);
+        drop(kernel);
+        for (name, values) in news.settings {
+            io.setting(&name, &Vec::from_iter(values.into_iter().map(Verbatim)));
+        }
+        String::from_utf8_lossy(&news.log).lines().for_each(|line| io.log(line.trim()));
+        if !news.descriptions.is_empty() {
+            io.describe_step(news.descriptions.join(" "));
+        }
+        // The program may have panicked only because of the mistake.
+        let mistake = mistake.map(|message| Panic { location: None, message: Some(message) });
+        if let Some(Panic { location, message }) = mistake.or(news.failure) {
+            resume_panic(location, message.as_deref());
+        }
+    }
+
+    fn take_state(&mut self) -> Option<A::State> {
+        let mut state = None;
+        for output in self.outputs.try_iter() {
+            match output {
+                Output::Asked => self.open_method = Some("state"),
+                Output::State(new) => (self.open_method, state) = (None, Some(new)),
+            }
+        }
+        if let Some(method) = self.open_method {
+            let message = format!(
+                "`App::{method}` waits for a timer, for another node, for the disk or for a lock. Spawn a task \
+                 for that, or do it in `operate` or `serve`"
+            );
+            resume_panic(None, Some(&message));
+        }
+        state
     }
 }
 
 /// A crash. The runtime drops all its tasks, and whatever they send then is lost.
 impl<A: App> Drop for Worker<A> {
     fn drop(&mut self) {
-        self.channels = None;
-        _ = self.thread.take().map(thread::JoinHandle::join);
-    }
-}
-
-fn reading<A: App>(io: &Io<Tokio<A>>) -> Reading {
-    Reading { monotonic: io.now(), wall: io.wall_clock() }
-}
-
-/// A runtime that notifies `idle` whenever no task can run.
-fn runtime(seed: u64, idle: Arc<Notify>) -> Runtime {
-    let mut builder = Builder::new_current_thread();
-    builder.enable_time().start_paused(true).on_thread_park(move || idle.notify_waiters());
-    make_repeatable(&mut builder, seed);
-    builder.build().expect("a runtime without I/O needs nothing from the system")
-}
-
-#[cfg(tokio_unstable)]
-fn make_repeatable(builder: &mut Builder, seed: u64) {
-    builder
-        .rng_seed(tokio::runtime::RngSeed::from_bytes(&seed.to_le_bytes()))
-        .unhandled_panic(tokio::runtime::UnhandledPanic::ShutdownRuntime)
-        .on_before_task_poll(|_| count_poll());
-}
-
-/// This is no compile error, so that tools which lack the flag can still build the documentation.
-#[cfg(not(tokio_unstable))]
-fn make_repeatable(_: &mut Builder, _: u64) {
-    panic!(
-        "tokio lets a test seed `select!` and see the panics of tasks only with `--cfg tokio_unstable`. \
-         Add `rustflags = [\"--cfg\", \"tokio_unstable\"]` under `[build]` in .cargo/config.toml, or \
-         add the flag to RUSTFLAGS if that is set"
-    );
-}
-
-fn count_poll() {
-    let polls = POLLS.replace(POLLS.get() + 1);
-    assert!(
-        polls < POLLS_MAX,
-        "a task keeps running without ever waiting, so time cannot pass. Let its loop sleep"
-    );
-}
-
-/// Starts the program, and gives it its inputs until the node crashes.
-async fn run<A: App>(
-    network: Network,
-    disk: Disk,
-    idle: &Notify,
-    inputs: mpsc::Receiver<(Reading, Input)>,
-    outputs: &mpsc::Sender<Output<A>>,
-) {
-    let clock = Following::runtime();
-    let (responses, mut given) = unbounded_channel();
-    let app = promptly("start", A::start(network.clone(), disk.clone())).await;
-    let mut calls = Calls::default();
-    for (reading, input) in inputs {
-        POLLS.set(0);
-        calls.beside(clock.advance_to(reading)).await;
-        match input {
-            Input::Tick => {}
-            Input::Datagram(from, bytes) => network.deliver(from, bytes),
-            Input::Segment(from, segment) => network.sockets().receive(from, segment),
-            Input::Connected(peer) => network.sockets().connected(peer),
-            Input::Disconnected(peer) => network.sockets().disconnected(peer),
-            Input::Operation(choice) => calls.0.push(app.operate(choice).boxed_local()),
-            Input::Request(request) => {
-                let client = Client { request: request.id, responses: responses.clone() };
-                calls.0.push(app.serve(request, client).boxed_local());
-            }
-            Input::Synced(count) => disk.set_synced(count),
+        self.machine.lock().threads.are_ending = true;
+        self.power = None;
+        if !self.is_stuck {
+            self.machine.end();
         }
-        calls.beside(idle.notified()).await;
-        let (datagrams, segments) = (network.take_datagrams(), network.sockets().take_segments());
-        let responses = std::iter::from_fn(|| given.try_recv().ok()).collect();
-        let state = calls.beside(promptly("state", app.state())).await;
-        let logged = log::take();
-        if !logged.is_empty() {
-            _ = outputs.send(Output::Logged(logged));
-        }
-        panics::forget();
-        _ = outputs.send(Output::Idle(Step { datagrams, segments, responses, state }));
     }
-}
-
-/// The calls of `operate` and `serve` that have not returned yet. They borrow the program, so they
-/// cannot be tasks.
-#[derive(Default)]
-struct Calls<'a>(FuturesUnordered<LocalBoxFuture<'a, ()>>);
-
-impl Calls<'_> {
-    /// Waits for a future, and lets the calls go on meanwhile.
-    async fn beside<T>(&mut self, future: impl Future<Output = T>) -> T {
-        let mut future = pin!(future);
-        poll_fn(|cx| {
-            count_poll();
-            while let Poll::Ready(Some(())) = self.0.poll_next_unpin(cx) {}
-            future.as_mut().poll(cx)
-        })
-        .await
-    }
-}
-
-async fn promptly<T>(method: &str, call: impl Future<Output = T>) -> T {
-    let result = tokio::time::timeout(CALL_TIME_MAX, call).await;
-    result.unwrap_or_else(|_| {
-        panic!(
-            "`App::{method}` waits for another node, for the disk or for a lock. Spawn a task for that, \
-             or do it in `operate` or `serve`"
-        )
-    })
 }

@@ -169,6 +169,7 @@ use crate::stamps::Stamps;
 #[cfg(doc)]
 use crate::world::TraceEvent;
 use crate::world::{Plan, World};
+use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -315,6 +316,8 @@ pub struct Run {
     picture_notes: OnceCell<notes::PictureNotes>,
     causes: explain::causes::CauseCache,
     left_out_rule: &'static str,
+    /// The sentences that the nodes' own code has for some steps, by the steps' first events.
+    described_steps: BTreeMap<crate::world::EventId, String>,
     missed_deadline: OnceCell<Stall>,
     outlook: OnceCell<crate::picture::Outlook>,
     yielding: Yielding,
@@ -372,6 +375,7 @@ impl Run {
             picture_notes: OnceCell::new(),
             causes: OnceCell::new(),
             left_out_rule: "",
+            described_steps: BTreeMap::new(),
             missed_deadline: OnceCell::new(),
             outlook: OnceCell::new(),
             yielding: Yielding::default(),

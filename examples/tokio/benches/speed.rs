@@ -32,7 +32,7 @@ fn main() {
         Ok("1"),
         "set RUST_TEST_THREADS=1, because turmoil uses one core"
     );
-    measure("Happens-Before, with its tick of 20 ms", ours);
+    measure("Happens-Before", ours);
     measure("turmoil, with its tick of 1 ms", || in_turmoil(Duration::from_millis(1)));
     measure("turmoil, with a tick of 20 ms", || in_turmoil(Duration::from_millis(20)));
 }

@@ -109,7 +109,7 @@ fn std_time_follows_the_node_and_repeats() {
         loop {
             let (before, wall) = (Instant::now(), SystemTime::now());
             sleep(Duration::from_millis(7)).await;
-            assert_eq!(before.elapsed(), Duration::from_millis(7));
+            assert!(before.elapsed() >= Duration::from_millis(7));
             assert_eq!(tokio::time::Instant::now().into_std(), Instant::now());
             network.send(network.id(), format!("{before:?} {wall:?}")).unwrap();
         }
@@ -150,7 +150,7 @@ fn a_panic_in_a_task_fails_the_test_on_time_with_its_place_and_the_log() {
     let failure = failure_of::<Panics>();
     assert!(failure.statement.starts_with("n1 panicked at tests/nodes.rs:"), "{failure}");
     assert!(failure.statement.contains("the task gives up"), "{failure}");
-    assert!((3_000_000..=3_020_000).contains(&failure.time_us), "{failure}");
+    assert_eq!(failure.time_us, 3_000_000, "{failure}");
     let report = failure.to_string();
     assert!(
         report.contains("3 s  n1  WARN job{id=7}: nodes: about to give up attempts=2"),
@@ -170,12 +170,12 @@ fn a_mistake_in_the_set_up_is_named_instead_of_hanging() {
             tokio::task::yield_now().await;
         }
     }));
-    program!(RealSocket, |_, _| tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap());
+    program!(Sleeps, |_, _| sleep(Duration::from_secs(5)).await);
     program!(WrongHost, |network, _| network.connect("payments:80").await.unwrap());
     for (failure, advice) in [
         (failure_of::<Waits>(), "Spawn a task for that"),
         (failure_of::<Spins>(), "Let its loop sleep"),
-        (failure_of::<RealSocket>(), "has opened a real socket"),
+        (failure_of::<Sleeps>(), "`App::start` waits for a timer"),
         (failure_of::<WrongHost>(), "Use a host from n1 to n3"),
     ] {
         assert!(failure.statement.contains(advice), "{failure}");

@@ -84,8 +84,7 @@ impl Echo {
             assert!(sent.starts_with(&echo), "{}", String::from_utf8_lossy(&echo));
             self.seen.lock().unwrap().has_read_a_piece |= echo.len() % lines[0].len() > 0;
         }
-        assert_eq!(echo, sent, "the stream has ended early without an error");
-        Ok(())
+        if echo == sent { Ok(()) } else { Err(ErrorKind::UnexpectedEof.into()) }
     }
 
     async fn large(&self, stream: Stream) -> io::Result<()> {
@@ -110,12 +109,27 @@ type Test = Harness<Cluster<Tokio<Echo>>>;
 fn bytes_arrive_once_and_in_order_under_all_faults() {
     let ended = |kind| move |seen: &Seen| seen.ends.iter().any(|it| it.0 == kind);
     let mut test = Test::new("streams").operations_every(Duration::from_millis(300)).seeds(0..30);
-    for kind in [Ok(()), Err(ErrorKind::ConnectionReset), Err(ErrorKind::ConnectionRefused)] {
+    let errors = [
+        ErrorKind::ConnectionReset,
+        ErrorKind::ConnectionRefused,
+        ErrorKind::BrokenPipe,
+        ErrorKind::UnexpectedEof,
+    ];
+    for kind in errors.map(Err).into_iter().chain([Ok(())]) {
         let name = format!("A stream ends with {kind:?}");
         test = test.sometimes(&name, move |nodes| nodes.up().any(|(_, it)| ended(kind)(it)));
     }
-    test.sometimes("A line is split", |nodes| nodes.up().any(|(_, it)| it.has_read_a_piece))
-        .eventually("Every stream has ended", Duration::from_secs(8), |nodes| {
+    test.sometimes("A line is split", |nodes| nodes.up().any(|(_, it)| it.has_read_a_piece)).run();
+}
+
+/// Without a crash, no stream is left waiting for something that will never come.
+#[test]
+fn every_stream_ends_once_the_network_has_healed() {
+    Test::new("healing")
+        .operations_every(Duration::from_millis(300))
+        .chaos(8..=8, "partition pause clock link")
+        .seeds(0..30)
+        .eventually("Every stream has ended", Duration::from_secs(30), |nodes| {
             match nodes.up().find(|(_, it)| it.open > 0 && it.unread_bytes == 0) {
                 Some((id, it)) => Err(format!("{} has {} open.", nodes.name(id), it.open)),
                 None => Ok(()),
@@ -129,9 +143,9 @@ fn seen_after(operation: u64, faults: &str) -> Seen {
     let last = Arc::new(Mutex::new(Seen::default()));
     let kept = last.clone();
     let choice = operation + 1;
-    let lines = format!("at 1s tell n1 operation {choice}\n{faults}\nend 20s");
+    let lines = format!("at 1s tell n1 operation {choice}\n{faults}\nend 140s");
     Test::new("one stream")
-        .scenario(&format!("protocol library\nnodes 3\nseed 1\n{lines}\n"))
+        .scenario(&format!("scenario \"one stream\"\nprotocol library\nnodes 3\nseed 1\n{lines}\n"))
         .always("It is watched", move |nodes| {
             nodes.get(NodeId(0)).inspect(|it| kept.lock().unwrap().clone_from(&it.state));
             Ok(())
@@ -140,23 +154,30 @@ fn seen_after(operation: u64, faults: &str) -> Seen {
     last.lock().unwrap().clone()
 }
 
+/// The first lost segment is sent again after 0.2, 0.6, 1.4, 3, 6.2, 12.6 and 25.4 s.
 #[test]
-fn a_partition_stalls_a_stream() {
+fn a_partition_stalls_a_stream_until_its_timer_fires() {
     let seen = seen_after(ROUNDS, "at 1500ms partition n1 | n2 n3\nat 15s heal");
-    assert!(matches!(seen.ends[..], [(Ok(()), 14_000..15_000)]), "{seen:?}");
+    assert!(matches!(seen.ends[..], [(Ok(()), 25_500..26_500)]), "{seen:?}");
 }
 
 #[test]
-fn a_crash_resets_a_stream() {
-    let seen = seen_after(ROUNDS, "at 1500ms crash n2");
-    assert!(matches!(seen.ends[..], [(Err(ErrorKind::ConnectionReset), 500..750)]), "{seen:?}");
+fn after_a_power_cut_a_writer_is_reset_once_the_machine_is_back() {
+    let seen = seen_after(ROUNDS, "at 1500ms crash n2\nat 4s restart n2");
+    assert!(matches!(seen.ends[..], [(Err(ErrorKind::ConnectionReset), 3_000..4_000)]), "{seen:?}");
 }
 
 #[test]
-fn a_port_without_a_listener_and_a_node_that_is_down_refuse() {
-    for seen in [seen_after(NO_LISTENER, ""), seen_after(ROUNDS, "at 500ms crash n2")] {
+fn a_port_without_a_listener_and_a_process_that_was_killed_refuse() {
+    for seen in [seen_after(NO_LISTENER, ""), seen_after(ROUNDS, "at 500ms kill n2")] {
         assert!(matches!(seen.ends[..], [(Err(ErrorKind::ConnectionRefused), ..100)]), "{seen:?}");
     }
+}
+
+#[test]
+fn a_machine_without_power_does_not_answer() {
+    let seen = seen_after(ROUNDS, "at 500ms crash n2");
+    assert_eq!(seen.ends, [(Err(ErrorKind::TimedOut), 127_000)]);
 }
 
 #[test]

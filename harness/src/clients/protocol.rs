@@ -85,6 +85,21 @@ impl<S: Store> Protocol for WithClients<S> {
             (name, arguments) => Command::parse(name, arguments, fresh),
         }
     }
+
+    fn connection_refused(message: &Message<S>) -> Option<Message<S>> {
+        let Body::Peer(packet) = &message.0 else { return None };
+        Cluster::<S>::connection_refused(packet).map(|it| Message(Body::Peer(it)))
+    }
+
+    fn last_messages(member: &mut Member<S>) -> Vec<(NodeId, Message<S>)> {
+        let Part::Server(server) = &mut member.0 else { return Vec::new() };
+        let packets = Cluster::<S>::last_messages(server).into_iter();
+        packets.map(|(to, it)| (to, Message(Body::Peer(it)))).collect()
+    }
+
+    fn restart_delay_us(_: &Settings, node: NodeId, reason: &str) -> Option<u64> {
+        Cluster::<S>::restart_delay_us(&(), node, reason)
+    }
 }
 
 /// A server or a client of [`WithClients`]. A server, which is all that properties see,
@@ -248,6 +263,10 @@ impl<S: Store> Wire for Message<S> {
             Body::Response(_, Response::Redirect(_)) => 2,
             Body::Peer(packet) => FIRST_PEER_KIND + packet.kind(),
         }
+    }
+
+    fn stream(&self) -> Option<u64> {
+        if let Body::Peer(packet) = &self.0 { packet.stream() } else { None }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::connections::{Event, Segment};
 use super::io::Due;
+use super::sockets::{RESET, RESTART_DELAY_US, STOP};
 use super::{Io, Node, NodeId, Record, debug_text};
 use happens_before::declare::{
     AdminCommand, CheckInfo, CommandArgument, Declaration, FaultModel, LOST_DISKS, MessageKind,
@@ -23,6 +24,16 @@ use std::rc::Rc;
 /// The command that calls [`Node::on_operation`], as in `tell n2 operation 4711`.
 pub const OPERATION: &str = "operation";
 
+const OPERATE: AdminCommand = AdminCommand {
+    name: OPERATION,
+    arguments: &[CommandArgument::Number],
+    label: "Perform an operation",
+    about: "The application uses the library. The number decides how.",
+};
+
+/// The only reason for an exit after which a node stays down.
+const SYNC_FAILED: &str = "a sync failed";
+
 pub const MESSAGE: MessageKind = message("message", Symbol::Carry, "message");
 /// The greetings and keep-alives of connections.
 pub const CONNECTION: MessageKind = message("connection", Symbol::Pulse, "keep-alive");
@@ -39,19 +50,14 @@ impl<N: Node> Protocol for Cluster<N> {
     const DECLARATION: &'static Declaration = &Declaration {
         title: "Your library",
         operations: &[],
-        orders: &[AdminCommand {
-            name: OPERATION,
-            arguments: &[CommandArgument::Number],
-            label: "Perform an operation",
-            about: "The application uses the library. The number decides how.",
-        }],
+        orders: if N::SOCKETS.is_some() { &[OPERATE, RESET, STOP] } else { &[OPERATE] },
         checks: &[CheckInfo::ASSERTIONS],
         faults: FaultModel { beyond: &[LOST_DISKS[0], LOST_DISKS[1], CORRUPTION], live_while: "" },
         ..Declaration::minimal(
             "library",
-            match N::CONNECTION_TIMEOUT {
-                Some(_) => &[MESSAGE, CONNECTION],
-                None => &[MESSAGE],
+            match N::CONNECTION_TIMEOUT.is_some() || N::SOCKETS.is_some() {
+                true => &[MESSAGE, CONNECTION],
+                false => &[MESSAGE],
             },
         )
     };
@@ -62,6 +68,20 @@ impl<N: Node> Protocol for Cluster<N> {
 
     fn request(_: &OperationCall, _: u64) -> Option<UnitRequest> {
         None
+    }
+
+    fn connection_refused(packet: &Packet<N>) -> Option<Packet<N>> {
+        let refusal = (N::SOCKETS?.refusal)(packet.datagram()?)?;
+        Some(Packet(Payload::Datagram(refusal)))
+    }
+
+    fn last_messages(process: &mut Hosted<N>) -> Vec<(NodeId, Packet<N>)> {
+        let messages = N::SOCKETS.map_or_default(|it| (it.last_messages)(&mut process.node));
+        messages.into_iter().map(|(to, it)| (to, Packet(Payload::Datagram(it)))).collect()
+    }
+
+    fn restart_delay_us((): &(), _: NodeId, reason: &str) -> Option<u64> {
+        (reason != SYNC_FAILED).then_some(RESTART_DELAY_US)
     }
 }
 
@@ -119,6 +139,9 @@ impl<N: Node> Process for Hosted<N> {
         _: &Rc<()>,
         disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
     ) -> Result<Self, BootError> {
+        if crate::guard::has_given_up() {
+            return Err(BootError("another node is stuck"));
+        }
         let mut records = Vec::new();
         for stored in disk {
             match stored {
@@ -162,12 +185,17 @@ impl<N: Node> Process for Hosted<N> {
     fn on_disk(&mut self, event: DiskEvent, cx: &mut Context<Self>) {
         match event {
             DiskEvent::Durable(upto) => self.call(cx, |node, io| node.on_sync(upto, io)),
-            DiskEvent::Failed(_) => cx.exit("a sync failed"),
+            DiskEvent::Failed(_) => cx.exit(SYNC_FAILED),
         }
     }
 
-    fn on_command(&mut self, _: u8, arguments: &[u64], cx: &mut Context<Self>) {
-        self.call(cx, |node, io| node.on_operation(arguments[0], io));
+    fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<Self>) {
+        let name = Cluster::<N>::DECLARATION.orders[usize::from(command)].name;
+        self.call(cx, |node, io| match N::SOCKETS {
+            Some(sockets) if name == RESET.name => (sockets.reset)(node, arguments[0], io),
+            Some(sockets) if name == STOP.name => (sockets.stop)(node, io),
+            _ => node.on_operation(arguments[0], io),
+        });
     }
 
     fn inspect(&self) -> Inspection<()> {
@@ -190,9 +218,23 @@ pub(super) enum Payload<M> {
     Segment(Segment<M>),
 }
 
+impl<N: Node> Packet<N> {
+    fn datagram(&self) -> Option<&N::Message> {
+        if let Payload::Datagram(message) = &self.0 { Some(message) } else { None }
+    }
+}
+
 impl<N: Node> Wire for Packet<N> {
     fn kind(&self) -> u8 {
-        matches!(self.0, Payload::Segment(Segment { data: None, .. })).into()
+        let has_data = match &self.0 {
+            Payload::Datagram(message) => N::SOCKETS.is_none_or(|it| (it.has_data)(message)),
+            Payload::Segment(segment) => segment.data.is_some(),
+        };
+        u8::from(!has_data)
+    }
+
+    fn stream(&self) -> Option<u64> {
+        (N::SOCKETS?.stream_of)(self.datagram()?)
     }
 }
 

@@ -43,6 +43,7 @@ pub(super) enum Due<N: Node> {
 enum Output<N: Node> {
     Send(NodeId, Payload<N::Message>, WriteId),
     Write(Record),
+    Exit(&'static str),
 }
 
 /// Identifies a timer that has been set.
@@ -181,6 +182,18 @@ impl<N: Node> Io<N> {
 }
 
 impl<N: Node> Io<N> {
+    /// Ends the node, which is started again soon. All else that this call of it has done is discarded.
+    #[doc(hidden)]
+    pub fn exit(&mut self, reason: &'static str) {
+        self.outputs.push(Output::Exit(reason));
+    }
+
+    /// What the test has given to [`Harness::hosting`](crate::Harness::hosting).
+    #[doc(hidden)]
+    pub fn context(&self) -> Option<crate::hosts::Context> {
+        crate::hosts::context()
+    }
+
     pub(super) fn new(cx: &mut Context<Hosted<N>>, records: Vec<Record>) -> Io<N> {
         let mut io = Io {
             id: cx.id(),
@@ -251,6 +264,7 @@ impl<N: Node> Io<N> {
             match output {
                 Output::Send(to, message, after) => cx.send(to, Packet(message), after),
                 Output::Write(record) => _ = cx.write(record),
+                Output::Exit(reason) => cx.exit(reason),
             }
         }
         for (to, segment, after) in self.connections.iter_mut().flat_map(|it| it.outgoing.drain(..))

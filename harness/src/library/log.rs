@@ -1,14 +1,20 @@
-//! The nodes' own log, which is kept only while a failure is replayed for its report.
+//! What the nodes say about a run. It is kept only while a failure is replayed for its report.
 
 use super::{Io, Node, NodeId};
 use happens_before::diagram::instant_text;
 use happens_before::run::Run;
+use happens_before::world::{EventId, TraceEventKind};
 use std::cell::RefCell;
 use std::fmt::Display;
 
 thread_local! {
-    /// What has been logged in the current step, if this thread keeps a log.
-    static LOGGED: RefCell<Option<Vec<(NodeId, String)>>> = const { RefCell::new(None) };
+    /// What has been said in the current step, if this thread keeps a log.
+    static SAID: RefCell<Option<Vec<(NodeId, Said)>>> = const { RefCell::new(None) };
+}
+
+enum Said {
+    Line(String),
+    Description(String),
 }
 
 /// Ends the logging even if the run panics.
@@ -16,40 +22,108 @@ struct Logging;
 
 impl Drop for Logging {
     fn drop(&mut self) {
-        LOGGED.set(None);
+        SAID.set(None);
     }
 }
 
-/// Plays a run up to `until_us`, and returns each line that its nodes log, with its time and its node.
-pub(crate) fn log_of(start: impl FnOnce() -> Option<Run>, until_us: u64) -> Vec<String> {
-    let (_logging, mut lines) = (Logging, Vec::new());
-    LOGGED.set(Some(Vec::new()));
-    let Some(mut run) = start() else { return lines };
-    run.keep_no_checkpoints();
-    loop {
-        for (node, text) in LOGGED.replace(Some(Vec::new())).unwrap_or_default() {
-            let (time, name) = (instant_text(run.time_us()), &run.names()[node.index()]);
-            lines.push(format!("{time:>8}  {name}  {}", text.replace(char::is_control, " ")));
-        }
-        if !(run.next_time().is_some_and(|us| us <= until_us) && run.step()) {
-            return lines;
+/// A line of the log.
+struct Line {
+    time_us: u64,
+    node: NodeId,
+    text: String,
+    /// How often in a row its node had logged the same before.
+    repeats: u32,
+}
+
+/// What the nodes have said in one run.
+#[derive(Default)]
+pub(crate) struct Notes {
+    lines: Vec<Line>,
+    /// The nodes' sentences about their steps, each with the step's first event.
+    pub descriptions: Vec<(EventId, String)>,
+}
+
+impl Notes {
+    /// Plays a run up to `until_us`.
+    pub fn of(start: impl FnOnce() -> Option<Run>, until_us: u64) -> Notes {
+        let (_logging, mut notes, mut first) = (Logging, Notes::default(), 0);
+        SAID.set(Some(Vec::new()));
+        let Some(mut run) = start() else { return notes };
+        run.keep_no_checkpoints();
+        loop {
+            for (node, said) in SAID.replace(Some(Vec::new())).unwrap_or_default() {
+                match said {
+                    Said::Line(text) => notes.add_line(run.time_us(), node, text),
+                    Said::Description(text) => {
+                        notes.descriptions.extend(input_of(&run, first, node).zip(Some(text)));
+                    }
+                }
+            }
+            first = run.event_count();
+            if !(run.next_time().is_some_and(|us| us <= until_us) && run.step()) {
+                return notes;
+            }
         }
     }
+
+    /// Of a node's equal lines in a row, only the first and the last are kept.
+    fn add_line(&mut self, time_us: u64, node: NodeId, text: String) {
+        let last = self.lines.iter().rposition(|it| it.node == node);
+        let equal = last.filter(|&place| self.lines[place].text == text);
+        let repeats = equal.map_or(0, |place| self.lines[place].repeats + 1);
+        if let Some(place) = equal.filter(|_| repeats > 1) {
+            self.lines.remove(place);
+        }
+        self.lines.push(Line { time_us, node, text, repeats });
+    }
+
+    /// Each line with its time and its node.
+    pub fn log(&self, names: &[String]) -> Vec<String> {
+        let shown = |Line { time_us, node, text, repeats }: &Line| {
+            let (time, name) = (instant_text(*time_us), &names[node.index()]);
+            let count = match repeats {
+                0 | 1 => String::new(),
+                _ => format!("  ({} times in a row)", repeats + 1),
+            };
+            format!("{time:>8}  {name}  {text}{count}")
+        };
+        self.lines.iter().map(shown).collect()
+    }
+}
+
+/// The event from `first` on at which a node gets an input.
+fn input_of(run: &Run, first: EventId, node: NodeId) -> Option<EventId> {
+    use TraceEventKind::{Durable, Receive, Timer, Told};
+    (first..run.event_count()).find(|&id| {
+        run.event(id).is_some_and(|it| {
+            it.node == node && matches!(it.what, Receive | Timer | Told | Durable)
+        })
+    })
 }
 
 /// # The log
 impl<N: Node> Io<N> {
     /// Logs a line. The report of a failure shows it with its node and its simulated time.
     pub fn log(&self, text: impl Display) {
-        if self.is_logging() {
-            let line = (self.id(), text.to_string());
-            LOGGED.with_borrow_mut(|logged| logged.as_mut().map(|it| it.push(line)));
-        }
+        self.say(Said::Line, text);
+    }
+
+    /// Says in a sentence what the node does in this call, for the steps in the report of a failure.
+    /// An operation is otherwise just "an operation" there.
+    pub fn describe_step(&self, sentence: impl Display) {
+        self.say(Said::Description, sentence);
     }
 
     /// Whether [`log`](Io::log) keeps its lines, as it does only for the report of a failure. Nothing
     /// else that the node does may depend on it.
     pub fn is_logging(&self) -> bool {
-        LOGGED.with_borrow(Option::is_some)
+        SAID.with_borrow(Option::is_some)
+    }
+
+    fn say(&self, kind: fn(String) -> Said, text: impl Display) {
+        if self.is_logging() {
+            let said = (self.id(), kind(text.to_string().replace(char::is_control, " ")));
+            SAID.with_borrow_mut(|all| all.as_mut().map(|it| it.push(said)));
+        }
     }
 }

@@ -8,9 +8,11 @@ mod io;
 mod log;
 mod random;
 mod settings;
+#[doc(hidden)]
+pub mod sockets;
 
 #[doc(hidden)]
-pub use crate::guard::resume_panic;
+pub use crate::guard::{give_up, resume_panic};
 #[doc(hidden)]
 pub use cluster::Packet;
 pub(crate) use cluster::{CONNECTION, MESSAGE, OPERATION};
@@ -18,8 +20,10 @@ pub use cluster::{Cluster, Hosted};
 pub(crate) use debug_text::decoded;
 pub use happens_before::process::{NodeId, WriteId};
 pub use io::{Io, Record, TimerId};
-pub(crate) use log::log_of;
+pub(crate) use log::Notes;
 pub use random::Random;
+#[doc(hidden)]
+pub use settings::Settings;
 pub(crate) use settings::with_settings;
 
 use std::fmt::Debug;
@@ -53,6 +57,9 @@ pub trait Node: Debug + Sized + 'static {
     /// long and a partition only stalls them. A lost message is then sent again after 200 ms, and a
     /// peer's crash breaks the connection within 100 ms, as if its operating system had reset it.
     const HAS_TCP_TIMING: bool = false;
+
+    #[doc(hidden)]
+    const SOCKETS: Option<sockets::OwnSockets<Self>> = None;
 
     /// Starts or restarts the node. [`Io::records`] has what it has stored.
     fn start(io: &mut Io<Self>) -> Self;

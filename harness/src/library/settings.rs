@@ -31,9 +31,24 @@ impl<N: Node> Io<N> {
     #[track_caller]
     pub fn setting<T: Clone + Debug>(&self, name: &str, values: &[T]) -> T {
         assert!(!values.is_empty(), "the setting “{name}” has no value to draw");
-        let drawn = draw(self.run_seed, Purpose::Generate, &[hash_of(&name)]);
-        let value = values[below(drawn, values.len() as u64) as usize].clone();
+        let value = values[self.settings().place(name, values.len())].clone();
         DRAWN.with_borrow_mut(|drawn| drawn.insert(name.to_string(), format!("{value:?}")));
         value
+    }
+
+    #[doc(hidden)]
+    pub fn settings(&self) -> Settings {
+        Settings(self.run_seed)
+    }
+}
+
+/// Draws a run's settings, on any thread.
+#[derive(Clone, Copy)]
+pub struct Settings(u64);
+
+impl Settings {
+    /// Which of this many values a setting has.
+    pub fn place(self, name: &str, count: usize) -> usize {
+        below(draw(self.0, Purpose::Generate, &[hash_of(&name)]), count as u64) as usize
     }
 }

@@ -4,6 +4,9 @@ use super::{Summary, protobuf};
 use loona_hpack::Decoder;
 use std::collections::BTreeSet;
 
+/// The title of the frame that cancels a call.
+pub(super) const CANCEL: &str = "RST_STREAM";
+
 /// What a client sends first. A server begins with its settings.
 const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 const HEADER_BYTES: usize = 9;
@@ -90,7 +93,7 @@ impl Reader {
             match frame.kind {
                 HEADERS | CONTINUATION => self.read_headers(&frame, &mut summary),
                 DATA => fallback = Some(self.read_data(&frame, &mut summary)),
-                RST_STREAM => summary.titles.push("RST_STREAM".into()),
+                RST_STREAM => summary.titles.push(CANCEL.into()),
                 GOAWAY => summary.titles.push("GOAWAY".into()),
                 PING => fallback = fallback.or(Some("PING")),
                 SETTINGS => fallback = fallback.or(Some("HTTP/2 settings")),

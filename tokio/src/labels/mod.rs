@@ -73,6 +73,19 @@ impl Label {
         Label { part: Some(part), ..self }
     }
 
+    /// The last HTTP request or gRPC call that it begins, such as `POST /pay`.
+    pub fn request(&self) -> Option<String> {
+        self.titles().iter().rfind(|it| it.contains('/') && !it.starts_with("HTTP/")).cloned()
+    }
+
+    pub fn cancels_call(&self) -> bool {
+        self.part != Some(1) && self.titles().iter().any(|it| it == http2::CANCEL)
+    }
+
+    fn titles(&self) -> &[String] {
+        if let Content::Http(summary) = &self.content { &summary.titles } else { &[] }
+    }
+
     /// HTTP becomes JSON with a `type`, which is how the harness finds an arrow's name and its fields.
     pub fn text(&self, describe_bytes: fn(&[u8]) -> String) -> String {
         let Summary { titles, fields } = match &self.content {

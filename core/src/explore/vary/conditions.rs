@@ -74,7 +74,7 @@ impl Nemesis {
         let (from_us, outage_us) = (self.scope.from_us, self.scope.outage_max_us);
         let duration_us = Some(self.scope.until_us - from_us);
         let slowest_us = sampler.log_uniform(outage_us / 100, outage_us / 10);
-        for node in self.servers() {
+        for node in self.servers().filter(|node| !self.scope.spared.contains(node)) {
             let slow = DiskFault::Slow(self.round(sampler.between(0, slowest_us)));
             world.add_line(from_us, Action::Disk(self.selector(&[node]), slow, duration_us));
         }

@@ -52,8 +52,9 @@ impl Nemesis {
     pub fn new(scope: Scope, outages_overlap: bool, mut sampler: Sampler, world: &World) -> Self {
         let servers = (0..world.kernel.servers).map(NodeId);
         let mut fallible = sampler.shuffled(servers.clone());
+        fallible.retain(|node| !scope.spared.contains(node));
         if scope.keeps_majority {
-            fallible.truncate((fallible.len() - 1) / 2);
+            fallible.truncate((servers.len() - 1) / 2);
         }
         Nemesis {
             scope,

@@ -60,6 +60,10 @@ impl Nemesis {
             self.operations += 1;
             let arguments = vec![CommandValue::Number(self.sampler.between(0, choice_max))];
             let call = CommandCall { name: name.into(), arguments };
+            let node = match &self.scope.operated[..] {
+                [] => node,
+                operated => operated[node.index() % operated.len()],
+            };
             world.add_line(at_us, Action::Tell(self.selector(&[node]), call));
         }
     }

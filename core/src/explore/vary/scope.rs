@@ -6,6 +6,7 @@ use super::sampler::{Sampler, Stream};
 use crate::declare::Declaration;
 use crate::faults::FAULTS;
 use crate::language::{Chaos, Failures, Kind, LinkSetting, Scenario};
+use crate::process::NodeId;
 use alloc::vec::Vec;
 
 /// As in a `chaos` line, an outage lasts for at most this many latencies.
@@ -34,7 +35,11 @@ pub struct Scope {
     pub duplicates_at_random: bool,
     /// A command that gives a server work, and the largest number that it takes.
     pub operation: Option<(&'static str, u64)>,
-    /// The rules give one such command in this time at most, on average. With 0 there is no limit.
+    /// The servers that get that command, unless all do.
+    pub operated: Vec<NodeId>,
+    /// The servers that have no faults of their own. Their links still have.
+    pub spared: Vec<NodeId>,
+    /// The rules give one operation in this time at most, on average. With 0 there is no limit.
     pub operation_interval_us: u64,
     /// The seed of the conditions and the rules, if it is not the scenario's. Runs that share it have
     /// the same pattern of faults, and so tend to find the same bug.
@@ -62,6 +67,8 @@ impl Scope {
             keeps_majority: false,
             duplicates_at_random: true,
             operation: None,
+            operated: Vec::new(),
+            spared: Vec::new(),
             operation_interval_us: 0,
             pattern: None,
             omitted: 0,

@@ -137,6 +137,7 @@ impl<'a> Phrases<'a> {
         let (run, node) = (self.run, self.name(event.node.0));
         let fill = |text: &str| circumstances::fill(text, event, &self.names, run);
         let text = match event.what {
+            _ if let Some(sentence) = run.described_steps.get(&id) => sentence.clone(),
             Kind::Mark => match (self.entry(event), run.text_of(id)) {
                 (Some(entry), _) if self.is_about_bug(event) => {
                     return Some((fill(entry.text), fill(entry.under)));

@@ -19,8 +19,6 @@ struct View {
 impl App for Member {
     type State = View;
 
-    const CONNECTION_TIMEOUT: Option<Duration> = None;
-
     async fn start(network: Network, _: Disk) -> Member {
         Member(transport::spawn(network, Duration::from_secs(600)).await)
     }

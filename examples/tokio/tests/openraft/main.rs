@@ -80,8 +80,6 @@ struct View {
 impl<const FOLLOWERS_READ: bool> App for Server<FOLLOWERS_READ> {
     type State = View;
 
-    const CONNECTION_TIMEOUT: Option<Duration> = None;
-
     async fn start(network: Network, disk: Disk) -> Self {
         let config = Config {
             heartbeat_interval: 120,

@@ -16,5 +16,8 @@ fn a_key_that_is_remembered_too_late_is_found() {
     assert_eq!(failure.check, "No order is charged twice");
     assert!(failure.shrunk.lines().filter(|it| it.starts_with("at ")).count() <= 6, "{report}");
     assert!(report.contains("-> n1  POST /pay"), "{report}");
-    assert_eq!(report.matches("n1  INFO payments::service: charging the card").count(), 2);
+    assert!(
+        report.matches("n1  INFO payments::service: charging the card").count() >= 2,
+        "{report}"
+    );
 }

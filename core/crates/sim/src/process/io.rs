@@ -60,6 +60,12 @@ pub trait Wire: Clone + Debug + Hash {
     fn bytes(&self) -> u32 {
         64
     }
+    /// The stream that it is part of, if any. It does not overtake an earlier message of that stream
+    /// on its link, unless that one is lost or held.
+    #[doc(hidden)]
+    fn stream(&self) -> Option<u64> {
+        None
+    }
 }
 
 /// One item that a process reads from its disk at boot.

@@ -71,6 +71,8 @@ pub trait Stepping {
     fn drop_message(&mut self, payload: u32);
     /// Answers a message to a dead process with [`Protocol::connection_refused`], if there is one.
     fn refuse_connection(&mut self, kernel: &mut Kernel, from: NodeId, to: NodeId, payload: u32);
+    /// Sends the [`Protocol::last_messages`] of a process that is about to end.
+    fn send_last_messages(&mut self, kernel: &mut Kernel, node: NodeId);
     /// The slot of [`Protocol::election_timer`], if the node has set it since it booted.
     fn election_timer_slot(&self, node: NodeId) -> Option<u8>;
 }

@@ -230,6 +230,16 @@ pub trait Protocol: 'static {
         None
     }
 
+    /// What the operating system still sends for a process that is killed or exits, such as the end of
+    /// its TCP connections. A power cut sends nothing.
+    #[doc(hidden)]
+    fn last_messages(
+        process: &mut Self::Process,
+    ) -> Vec<(NodeId, <Self::Process as Process>::Message)> {
+        let _ = process;
+        Vec::new()
+    }
+
     /// After how long a process that has [exited](crate::process::Context::exit) for this reason is
     /// restarted, as by a supervisor. By default it stays down. So it does if the scenario crashes or
     /// kills the node in the meantime.

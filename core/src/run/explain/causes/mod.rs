@@ -123,6 +123,13 @@ impl Run {
         self.causes.take();
     }
 
+    /// Gives the step that begins with this event a sentence from the node's own code, which says more
+    /// than the simulator knows. Call it before the run is explained.
+    #[doc(hidden)]
+    pub fn describe_step(&mut self, event: EventId, sentence: String) {
+        self.described_steps.insert(event, sentence);
+    }
+
     /// Explains a failure at the cursor that none of the run's checks has found, such as a test's own
     /// assertion. [`causes`](Run::causes), the diagram and a recording then show it, until the next
     /// edit.

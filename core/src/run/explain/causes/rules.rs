@@ -18,6 +18,8 @@ const FAULTS_MAX: usize = 5;
 const LATEST_FAULTS: usize = 2;
 /// The most of them that no replay has shown to be necessary.
 const UNTESTED_MAX: usize = 2;
+/// The most steps that are shown only because a node has described them.
+const DESCRIBED_MAX: usize = 4;
 
 macro_rules! rules {
     ($($rule:ident),* $(,)?) => { &[$((stringify!($rule), $rule)),*] };
@@ -46,10 +48,17 @@ pub(super) const RULES: &[Rule] = rules![
     first_difference,
 ];
 
-/// The events for which the check has sentences of its own.
+/// The events for which the check has sentences of its own, and the last for which the nodes have.
 fn described_by_check(chooser: &mut Chooser) {
     for (id, sentence) in chooser.failure.told.iter().filter(|it| !it.1.is_empty()) {
         chooser.add_as(*id, sentence.clone(), String::new());
+    }
+    let run = chooser.run;
+    // A command is shown if it was necessary.
+    let is_command = |id: EventId| run.trace.get(id).is_some_and(|it| it.what == Kind::Told);
+    let described = run.described_steps.range(..=chooser.failure.last_cause).map(|it| *it.0);
+    for id in described.rev().filter(|id| !is_command(*id)).take(DESCRIBED_MAX) {
+        chooser.add(id);
     }
 }
 

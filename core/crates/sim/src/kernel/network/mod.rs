@@ -187,6 +187,27 @@ impl Kernel {
         }
     }
 
+    /// Lets the copies of a message arrive after the others on its link whose payload `is_ahead`.
+    pub(crate) fn queue_behind(
+        &mut self,
+        link: (NodeId, NodeId),
+        payload: u32,
+        is_ahead: &dyn Fn(u32) -> bool,
+    ) {
+        let travels =
+            |it: &Flight| (it.from, it.to) == link && it.lost.is_none() && it.held.is_none();
+        let ahead = self.flights().filter(|it| travels(it) && it.payload != payload);
+        let Some(last_us) = ahead.filter(|it| is_ahead(it.payload)).map(|it| it.until_us).max()
+        else {
+            return;
+        };
+        let is_early = |it: &Flight| travels(it) && it.payload == payload && it.until_us <= last_us;
+        for slot in self.find_flights(is_early) {
+            self.reschedule(slot, last_us + 1);
+            self.flight_mut(slot).into_iter().for_each(|it| it.planned_us = it.until_us);
+        }
+    }
+
     /// Records that a message will not arrive.
     #[doc(hidden)]
     pub fn emit_loss(&mut self, flight: &Flight, loss: Loss) {

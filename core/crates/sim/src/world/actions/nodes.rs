@@ -29,6 +29,9 @@ impl World {
         let (keep, torn) =
             if is_crash { self.kernel.draw_survivors(id) } else { (unsynced, false) };
         self.is_powered_off[id.index()] = is_crash;
+        if !is_crash {
+            self.members.send_last_messages(&mut self.kernel, id);
+        }
         let node = self.kernel.node_mut(id);
         node.status = Status::Down;
         node.halted = false;

@@ -104,11 +104,16 @@ impl<P: Protocol> Processes<P> {
         } else if let Some(describe) = self.describe {
             self.runtime.guest_output.keep_description(kernel, describe(&message));
         }
+        let stream = message.stream();
         let payload = self.payloads.insert(message);
         match transmit(kernel, link, payload, hash, after, &header) {
             0 => self.payloads.free(payload),
             1 => {}
             _ => self.payloads.duplicate(payload),
+        }
+        if stream.is_some() {
+            let is_of_stream = |other| self.payloads.get(other).and_then(Wire::stream) == stream;
+            kernel.queue_behind(link, payload, &is_of_stream);
         }
     }
 

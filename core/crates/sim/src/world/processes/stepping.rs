@@ -89,6 +89,13 @@ impl<P: Protocol> Stepping for Processes<P> {
         }
     }
 
+    fn send_last_messages(&mut self, kernel: &mut Kernel, id: NodeId) {
+        let process = self.nodes[id.index()].process.as_mut();
+        for (to, message) in process.map_or_default(P::last_messages) {
+            self.send(kernel, (id, to), message, WriteId::NONE);
+        }
+    }
+
     fn election_timer_slot(&self, id: NodeId) -> Option<u8> {
         self.timer_slot(id, P::election_timer()?)
     }
