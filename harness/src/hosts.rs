@@ -77,6 +77,15 @@ impl Hosts {
         }
     }
 
+    /// Gives a statement that begins with a node, such as "n1 panicked", that node's name.
+    pub fn name_subject(&self, statement: &mut String) {
+        for (number, name) in (1..).zip(&self.names) {
+            if let Some(rest) = statement.strip_prefix(&format!("n{number} ")) {
+                *statement = format!("{name} {rest}");
+            }
+        }
+    }
+
     /// The faults of a scenario's `chaos` line as lines of their own, without those of the spared nodes.
     pub fn spared_chaos(&self, scenario: &Scenario, declaration: &Declaration) -> String {
         use Action::*;

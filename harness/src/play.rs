@@ -2,15 +2,13 @@
 //! and the test.
 
 use crate::Harness;
+use crate::activity::Activity;
 use crate::clients::{is_store, silence, survival};
 use crate::effects::Effects;
 use crate::endings;
 use crate::guard::{caught, forget_panics, is_our_panic, our_fault, panic_location, take_stuck};
-use crate::library::MESSAGE;
-use crate::library::sockets::has_sockets;
 use crate::liveness::Liveness;
 use crate::properties::{EarlyEnd, Property, Watch};
-use crate::summary::TRAFFIC;
 use happens_before::check;
 use happens_before::declare::CheckKind;
 use happens_before::explore::vary::{MessageType, Scope, Variation};
@@ -311,8 +309,7 @@ struct Observers<'a> {
     counter: Counter,
     effects: Effects,
     seen: EventId,
-    /// How many messages with data the servers have sent.
-    sent: u64,
+    activity: Activity,
     /// When a server last started.
     booted_us: u64,
     /// When the faults ended after which a store's silence has been judged.
@@ -329,7 +326,7 @@ impl<'a> Observers<'a> {
             counter,
             effects,
             seen: 0,
-            sent: 0,
+            activity: Activity::default(),
             booted_us: 0,
             silence_judged_us: None,
         }
@@ -350,16 +347,15 @@ impl<'a> Observers<'a> {
     /// Takes the events since the last call.
     fn catch_up(&mut self, run: &Run) {
         let world = run.world();
-        for event in (self.seen..run.event_count()).filter_map(|id| run.event(id)) {
+        for (id, event) in
+            (self.seen..run.event_count()).filter_map(|id| Some((id, run.event(id)?)))
+        {
             self.watch.take(&event, world);
             if event.what == TraceEventKind::Boot && !world.kernel.is_client(event.node) {
                 self.booted_us = event.time_us;
             }
             self.counter.take(&event);
-            if event.what == TraceEventKind::Send {
-                let kind = run.declaration().messages[usize::from(event.sub)];
-                self.sent += u64::from(kind.name == MESSAGE.name);
-            }
+            self.activity.take(id, &event, world);
             // The harness stops clients with its last lines, which is no fault.
             let is_stop = event.what == TraceEventKind::Kill
                 && world.kernel.is_client(event.node)
@@ -386,9 +382,7 @@ impl<'a> Observers<'a> {
     fn tally(self, run: &Run) -> (Tally, Tally) {
         let mut tally = self.counter.tally(run.parsed(), run.world(), false);
         tally.merge(&self.effects.tally());
-        if has_sockets(run.declaration()) {
-            tally.add_times(TRAFFIC.0, TRAFFIC.1, self.sent);
-        }
+        tally.merge(&self.activity.tally);
         let verdicts = self.watch.count(&mut tally);
         if is_store(run.declaration()) && run.parsed().clients().next().is_some() {
             survival::count(run.world(), self.booted_us, &mut tally);

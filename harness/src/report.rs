@@ -36,6 +36,7 @@ impl<P: Protocol> Harness<P> {
         let seed = name.number.seed;
         let mut stated = failing.clone();
         self.add_lateness(&mut stated);
+        self.hosts.name_subject(&mut stated.found.statement);
         let mut failure = Failure::new(&self.name, name, runs, &stated);
         notify(&format!("\n{}\nReplay:    {}", failure.headline(), failure.replay));
         let mut shrunk = self.shrink(name, failing, notify);
@@ -55,6 +56,7 @@ impl<P: Protocol> Harness<P> {
         failure.shrunk = shrunk.text + &String::from_iter(settings.into_iter().map(comment));
         (failure.shrunk_statement, failure.shrunk_us) =
             (shrunk.found.statement, shrunk.found.time_us);
+        self.hosts.name_subject(&mut failure.shrunk_statement);
         if failure.shrunk.lines().count() > LINES_SHOWN_MAX {
             // The report leaves lines out only if this file has them.
             _ = save(&scenario_path(&self.name, seed, &failure.shrunk), &failure.shrunk);
@@ -86,9 +88,7 @@ impl<P: Protocol> Harness<P> {
             if time_us == 0 && detector == Detector::Run { run.length_us() } else { time_us };
         let until_us = until_us.min(run.end_us().unwrap_or(u64::MAX));
         let notes = Notes::of(|| Run::among(&failing.text, Self::KNOWN).ok(), until_us);
-        for (event, sentence) in &notes.descriptions {
-            run.describe_step(*event, sentence.clone());
-        }
+        notes.annotate(&mut run);
         if matches!(detector, Detector::Test | Detector::Deadline | Detector::Line) {
             run.seek(time_us);
             let title = format!("“{check}” is violated.");

@@ -2,15 +2,11 @@
 
 use crate::clients::{is_store, silence, survival};
 use crate::doubts::{Doubt, Doubts};
-use crate::library::sockets::has_sockets;
 use crate::liveness::{Condition, Liveness};
 use crate::properties::{Property, SOMETIMES, When};
 use crate::{Tally, effects, seeds};
 use happens_before::declare::Declaration;
 use std::fmt::Write;
-
-/// The row of a tally that counts the messages of nodes with sockets.
-pub const TRAFFIC: (&str, &str) = ("traffic", "messages with data");
 
 fn runs(count: u64) -> String {
     format!("{count} {}", if count == 1 { "run" } else { "runs" })
@@ -142,19 +138,6 @@ pub fn undecided(tally: &Tally) -> Option<(&str, String)> {
         counts.unknown, tally.runs, counts.reason
     );
     Some((name, why))
-}
-
-/// The check that fails if nodes with sockets and without clients have sent nothing, and why.
-pub fn without_traffic(tally: &Tally, declaration: &Declaration) -> Option<(&'static str, String)> {
-    let is_silent = has_sockets(declaration)
-        && !is_store(declaration)
-        && tally.times(TRAFFIC.0, TRAFFIC.1) == 0;
-    let why = format!(
-        "No node sent any data in {}, so the faults have tested nothing. Check that the servers listen \
-         on the ports that their clients call, and that no client ignores its errors.",
-        runs(tally.runs)
-    );
-    is_silent.then_some(("The nodes communicate", why))
 }
 
 /// Why a sweep with clients has tested nothing, if they got no replies, or none to one kind of request.

@@ -5,16 +5,14 @@ use crate::net::{Packet, host_of};
 use crate::runtime::Call;
 use crate::worker::Worker;
 use happens_before_test::clients::{Request, Store};
-use happens_before_test::library::sockets::{GRACE_US, OwnSockets};
+use happens_before_test::library::sockets::{
+    GRACE_US, HAS_FAILED, HAS_STOPPED, OwnSockets, WAS_NOT_LISTENING, WAS_TOO_SLOW,
+};
 use happens_before_test::library::{TimerId, WriteId};
 use happens_before_test::{Io, Node, NodeId};
 use std::fmt::{self, Debug};
 use std::ops::Deref;
 use std::time::Duration;
-
-const WAS_STOPPED: &str = "it was asked to stop";
-const WAS_TOO_SLOW: &str = "it did not stop in time, and was killed";
-const HAS_FAILED: &str = "its entry point has returned an error";
 
 /// The node to give to the harness, as in `Harness::<Cluster<Tokio<MyApp>>>`. It dereferences to its
 /// state.
@@ -31,7 +29,7 @@ pub enum Timer {
     /// The program or one of its connections has something to do.
     Alarm,
     /// The process ends for this reason. That is a step of its own, so that the one before keeps its effects.
-    Exit(&'static str),
+    Exit(String),
 }
 
 impl<A: App> Node for Tokio<A> {
@@ -56,7 +54,7 @@ impl<A: App> Node for Tokio<A> {
     }
 
     fn on_message(&mut self, from: NodeId, packet: Packet, io: &mut Io<Self>) {
-        self.worker.receive(from, packet, io.now());
+        self.worker.receive(from, packet, io);
         self.run(io);
     }
 
@@ -66,7 +64,7 @@ impl<A: App> Node for Tokio<A> {
                 self.alarm = None;
                 self.run(io);
             }
-            Timer::Exit(reason) => io.exit(reason),
+            Timer::Exit(reason) => io.exit(&reason),
         }
     }
 
@@ -104,8 +102,9 @@ impl<A: App> Tokio<A> {
 
     fn set_timers(&mut self, io: &mut Io<Self>) {
         if self.worker.machine.lock().threads.has_main_ended() {
+            let error = self.worker.machine.lock().error.clone();
             let reason =
-                if *self.worker.network.stop().borrow() { WAS_STOPPED } else { HAS_FAILED };
+                error.map_or(HAS_STOPPED.to_string(), |error| format!("{HAS_FAILED}{error}"));
             io.set_timer(Duration::ZERO, Timer::Exit(reason));
         }
         let deadline = self.worker.deadline();
@@ -129,19 +128,13 @@ impl<A: App> Tokio<A> {
     /// As with SIGTERM, a program that does not listen for it ends at once.
     fn stop(&mut self, io: &mut Io<Self>) {
         let (stop, name) = (self.worker.network.stop(), host_of(io.id()));
-        let (wait, reason, sentence) = match stop.is_closed() {
-            false => {
-                (Duration::from_micros(GRACE_US), WAS_TOO_SLOW, format!("{name} is asked to stop."))
-            }
-            true => (
-                Duration::ZERO,
-                WAS_STOPPED,
-                format!("{name} is asked to stop, but does not await `stopping`."),
-            ),
+        let (wait, reason) = match stop.is_closed() {
+            true => (Duration::ZERO, WAS_NOT_LISTENING),
+            false => (Duration::from_micros(GRACE_US), WAS_TOO_SLOW),
         };
         stop.send_replace(true);
-        self.worker.machine.lock().news.descriptions.push(sentence);
-        io.set_timer(wait, Timer::Exit(reason));
+        self.worker.machine.lock().news.descriptions.push(format!("{name} is asked to stop."));
+        io.set_timer(wait, Timer::Exit(reason.to_string()));
         self.run(io);
     }
 }

@@ -32,6 +32,13 @@ pub fn prepare() {
     });
 }
 
+/// Fails the test from a node's thread, for a reason that has no place in the source.
+pub fn fail(message: String) {
+    if let Some(thread) = Thread::current() {
+        thread.lock().news.failure.get_or_insert(Panic { location: None, message: Some(message) });
+    }
+}
+
 /// Forgets a panic that the program has caught itself.
 pub fn forget() {
     FIRST.take();

@@ -89,16 +89,28 @@ fn build(seed: u64) -> Runtime {
 
 #[cfg(tokio_unstable)]
 fn make_repeatable(builder: &mut Builder, seed: u64) {
-    let set_task =
-        |task| Thread::current().into_iter().for_each(|it| it.lock().threads.task = task);
+    fn note(change: impl FnOnce(&mut crate::machine::Kernel)) {
+        if let Some(thread) = Thread::current() {
+            change(&mut thread.lock());
+        }
+    }
     builder
         .rng_seed(tokio::runtime::RngSeed::from_bytes(&seed.to_le_bytes()))
         .unhandled_panic(tokio::runtime::UnhandledPanic::ShutdownRuntime)
-        .on_before_task_poll(move |task| {
+        .on_task_spawn(|task| note(|it| it.sockets.origins.spawn(task.id())))
+        .on_before_task_poll(|task| {
             count_poll();
-            set_task(Some(task.spawned_at()));
+            note(|it| {
+                it.threads.task = Some(task.spawned_at());
+                it.sockets.origins.poll(Some(task.id()));
+            });
         })
-        .on_after_task_poll(move |_| set_task(None));
+        .on_after_task_poll(|_| {
+            note(|it| {
+                it.threads.task = None;
+                it.sockets.origins.poll(None);
+            });
+        });
 }
 
 /// This is no compile error, so that tools which lack the flag can still build the documentation.

@@ -1,8 +1,12 @@
 //! A test whose nodes each run an entry point of their own.
 
+use crate::machine::Thread;
+use crate::panics::fail;
 use crate::{App, Disk, Network, Tokio};
 use futures_util::future::{FutureExt, LocalBoxFuture};
 use futures_util::stream::{StreamExt, poll_fn};
+use happens_before_test::happens_before::language::shorten;
+use happens_before_test::library::sockets::HAS_FAILED;
 use happens_before_test::{Cluster, Harness, Io, Node, NodeId, Servers};
 use std::any::{Any, type_name};
 use std::fmt::{self, Debug};
@@ -11,6 +15,8 @@ use std::time::Duration;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
 const OPERATION_INTERVAL: Duration = Duration::from_millis(200);
+/// The most characters of an error that are kept as the reason for an exit.
+const ERROR_MAX: usize = 200;
 
 /// The protocol of a test that [`Services`] has built.
 pub type System = Cluster<Tokio<Program>>;
@@ -75,7 +81,8 @@ impl Services {
         self.with(name, Role::StandIn, main)
     }
 
-    /// Adds a node that is spared too, and that gets the test's [operations](Host::operations).
+    /// Adds a node that is spared too, and that gets the test's [operations](Host::operations). It is the
+    /// test's own code, so an error from its entry point fails the test.
     #[must_use]
     #[track_caller]
     pub fn client<T: Outcome>(
@@ -175,7 +182,11 @@ impl<T: 'static, E: Debug + 'static> Outcome for Result<T, E> {
     }
 }
 
-trait Value: Any + Debug + Send {}
+trait Value: Any + Debug + Send {
+    fn type_name(&self) -> &'static str {
+        type_name::<Self>()
+    }
+}
 
 impl<T: Any + Debug + Send> Value for T {}
 
@@ -200,7 +211,8 @@ impl Host {
         async move { _ = stop.wait_for(|is_asked| *is_asked).await }
     }
 
-    /// Gives the node a state, which reports show and properties can [read](shown). `state` is called after
+    /// Gives the node a state, which reports show and properties can [read](shown). Call it before the entry
+    /// point waits for anything. `state` is called after
     /// every step of the node, so keep its result small.
     pub fn show<T: Debug + Send + 'static>(&self, state: impl Fn() -> T + Send + 'static) {
         *self.show.lock().unwrap_or_else(PoisonError::into_inner) =
@@ -223,22 +235,23 @@ impl Host {
     }
 }
 
-/// What the node with this name [shows](Host::show), unless it is down or has shown nothing since its start.
+/// What the node with this name [shows](Host::show), unless it is down.
 ///
 /// # Panics
-/// If there is no such node, or if it shows another type.
+/// If there is no such node, or if it shows nothing or another type.
 #[track_caller]
 pub fn shown<'a, T: 'static>(nodes: &Servers<'a, System>, name: &str) -> Option<&'a T> {
     let programs = &nodes.up().next()?.1.services.programs;
     let Some(place) = programs.iter().position(|it| it.0 == name) else {
         panic!("there is no node “{name}”")
     };
-    let value: &dyn Any = nodes.get(NodeId(place as u16))?.value.as_deref()?;
-    Some(
-        value
-            .downcast_ref()
-            .unwrap_or_else(|| panic!("“{name}” shows another type than `{}`", type_name::<T>())),
-    )
+    let Some(value) = nodes.get(NodeId(place as u16))?.value.as_deref() else {
+        panic!("“{name}” shows nothing. Call `host.show` at the start of its entry point")
+    };
+    let Some(value) = (value as &dyn Any).downcast_ref() else {
+        panic!("“{name}” shows a `{}`, and not a `{}`", value.type_name(), type_name::<T>())
+    };
+    Some(value)
 }
 
 /// One of the nodes of [`Services`].
@@ -273,12 +286,17 @@ impl App for Program {
     }
 
     async fn main(&self) {
-        let Some((_, _, main)) = self.services.programs.get(self.host.network.id().index()) else {
+        let Some((_, role, main)) = self.services.programs.get(self.host.network.id().index())
+        else {
             panic!("the scenario has more nodes than the test has services")
         };
         match main(self.host.clone()).await {
+            Err(error) if *role == Role::Client => fail(format!("{HAS_FAILED}{error}")),
             Err(error) => {
-                tracing::error!(target: "exit", "the entry point has returned an error: {error}")
+                tracing::error!(target: "exit", "{HAS_FAILED}{error}");
+                Thread::current()
+                    .into_iter()
+                    .for_each(|it| it.lock().error = Some(shorten(&error, ERROR_MAX)));
             }
             Ok(()) if *self.host.network.stop().borrow() => {}
             Ok(()) => std::future::pending().await,

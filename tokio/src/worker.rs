@@ -100,10 +100,11 @@ impl<A: App> Worker<A> {
         kernel.threads.deadline().into_iter().chain(kernel.sockets.deadline()).min()
     }
 
-    pub fn receive(&self, from: NodeId, packet: Packet, now: Duration) {
+    pub fn receive(&self, from: NodeId, packet: Packet, io: &Io<Tokio<A>>) {
+        self.machine.lock().sockets.origins.step = io.step();
         match packet.into_portless() {
             Ok(bytes) => self.network.deliver(from, bytes),
-            Err(packet) => self.machine.lock().sockets.receive(from, &packet, now),
+            Err(packet) => self.machine.lock().sockets.receive(from, &packet, io.now()),
         }
     }
 
@@ -126,6 +127,7 @@ impl<A: App> Worker<A> {
         let mut kernel = self.machine.lock();
         let (mut news, mistake) = (std::mem::take(&mut kernel.news), kernel.sockets.mistake.take());
         news.descriptions.append(&mut kernel.sockets.descriptions);
+        io.link_step(std::mem::take(&mut kernel.sockets.origins.earlier).into_iter().collect());
         drop(kernel);
         for (name, values) in news.settings {
             io.setting(&name, &Vec::from_iter(values.into_iter().map(Verbatim)));

@@ -168,7 +168,7 @@ use crate::protocols::{PROTOCOLS, Registered};
 use crate::stamps::Stamps;
 #[cfg(doc)]
 use crate::world::TraceEvent;
-use crate::world::{Plan, World};
+use crate::world::{EventId, Plan, World};
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
@@ -317,7 +317,9 @@ pub struct Run {
     causes: explain::causes::CauseCache,
     left_out_rule: &'static str,
     /// The sentences that the nodes' own code has for some steps, by the steps' first events.
-    described_steps: BTreeMap<crate::world::EventId, String>,
+    described_steps: BTreeMap<EventId, String>,
+    /// The earlier steps that their code goes on from.
+    earlier_steps: BTreeMap<EventId, Vec<EventId>>,
     missed_deadline: OnceCell<Stall>,
     outlook: OnceCell<crate::picture::Outlook>,
     yielding: Yielding,
@@ -376,6 +378,7 @@ impl Run {
             causes: OnceCell::new(),
             left_out_rule: "",
             described_steps: BTreeMap::new(),
+            earlier_steps: BTreeMap::new(),
             missed_deadline: OnceCell::new(),
             outlook: OnceCell::new(),
             yielding: Yielding::default(),

@@ -57,6 +57,14 @@ fn noted(services: Services, lines: &str) -> Vec<String> {
     notes.0.lock().unwrap().clone()
 }
 
+/// The report of a run that fails as soon as this node has noted something.
+fn report_at_first_note(services: Services, node: &'static str) -> String {
+    let test = one_run(services, "end 2s").always("Nothing is noted", move |nodes| {
+        shown::<Vec<String>>(&nodes, node).and_then(|it| it.first().cloned()).map_or(Ok(()), Err)
+    });
+    test.try_run().expect_err("something is noted").to_string()
+}
+
 /// How a test without faults fails whose only node runs this.
 fn failure_of(main: impl AsyncFn(Host) + Send + Sync + 'static) -> Box<Failure> {
     let test = Services::new("fails").service("app", main).harness().chaos(0..=0, "").seeds(0..1);
@@ -132,7 +140,8 @@ fn the_default_faults_stop_a_service_and_spare_a_client() {
     let server =
         async move |host: Host| serve(host).await.map(|()| _ = counted.fetch_add(1, Relaxed));
     let test = calling("/who", server).harness().seeds(0..10);
-    test.sometimes("The server is down", |nodes| nodes.get(NodeId(0)).is_none())
+    let tally = test
+        .sometimes("The server is down", |nodes| nodes.get(NodeId(0)).is_none())
         .always("The client is well", |nodes| {
             let client = nodes.world().kernel.node(NodeId(1));
             let is_well = client.ready() && client.incarnation == 1 && client.slow.0 == 0;
@@ -140,6 +149,9 @@ fn the_default_faults_stop_a_service_and_spare_a_client() {
         })
         .run();
     assert!(stops.load(Relaxed) > 20, "{stops:?}");
+    for fault in ["graceful stops", "reset connections"] {
+        assert!(tally.times("effects", fault) > 20, "{tally:?}");
+    }
 }
 
 #[test]
@@ -149,8 +161,9 @@ fn an_entry_point_that_fails_is_started_again() {
         serve(host).await
     };
     let services = Services::new("late").service("server", late).service("client", async |host| {
+        let notes = Notes::of(&host);
         TcpStream::connect("server:80").await?;
-        Notes::of(&host).add("connected");
+        notes.add("connected");
         io::Result::Ok(())
     });
     assert_eq!(noted(services, "end 3s"), ["connected"]);
@@ -160,16 +173,13 @@ fn an_entry_point_that_fails_is_started_again() {
 fn a_report_names_the_close_that_cancelled_a_handler_and_folds_the_log() {
     let services =
         Services::new("cancels").service("server", serve).client("client", async |host| {
+            let notes = Notes::of(&host);
             (0..30).for_each(|_| tracing::warn!("the same again"));
             _ = reqwest::Client::new().get("http://server/slow").timeout(ms(300)).send().await;
             sleep(ms(300)).await;
-            Notes::of(&host).add("done");
+            notes.add("done");
         });
-    let test = one_run(services, "end 2s");
-    let test = test.always("It goes on", |nodes| {
-        shown::<Vec<String>>(&nodes, "client").map_or(Ok(()), |_| Err("It is done.".into()))
-    });
-    let report = test.try_run().expect_err("it ends").to_string();
+    let report = report_at_first_note(services, "client");
     assert!(
         report.contains(
             "GET /slow ends without an answer, because client has closed the connection."
@@ -178,6 +188,54 @@ fn a_report_names_the_close_that_cancelled_a_handler_and_folds_the_log() {
     );
     assert_eq!(report.matches("the same again").count(), 2, "{report}");
     assert!(report.contains("the same again  (30 times in a row)"), "{report}");
+}
+
+#[test]
+fn a_change_after_a_sleep_is_shown_with_its_request() {
+    let server = async |host: Host| {
+        let notes = Notes::of(&host);
+        let late = async move || {
+            sleep(ms(300)).await;
+            notes.add("late");
+        };
+        axum::serve(TcpListener::bind("0.0.0.0:80").await?, Router::new().route("/late", get(late)))
+            .await
+    };
+    let report = report_at_first_note(calling("/late", server), "server");
+    assert!(report.contains("client -> server  GET /late"), "{report}");
+}
+
+#[test]
+fn a_service_that_never_starts_or_never_stops_is_no_pass() {
+    let failure = |services: Services| {
+        services.harness().seeds(0..5).shrinking(Duration::ZERO).try_run().expect_err("it fails")
+    };
+    let broken = async |_| io::Result::<()>::Err(io::Error::other("no such file"));
+    let statement = failure(calling("/who", serve).service("worker", broken)).statement;
+    assert!(
+        statement.starts_with("worker has sent no data") && statement.contains("no such file"),
+        "{statement}"
+    );
+    let statement = failure(calling("/who", serve).client("script", broken)).statement;
+    assert!(
+        statement.starts_with("script panicked") && statement.contains("no such file"),
+        "{statement}"
+    );
+    let deaf = async |host: Host| {
+        host.stopping().await;
+        std::future::pending::<()>().await;
+    };
+    assert_eq!(
+        failure(calling("/who", serve).service("worker", deaf)).check,
+        "A graceful stop comes to an end"
+    );
+}
+
+#[test]
+fn a_property_cannot_read_a_node_that_shows_nothing() {
+    assert!(
+        report_at_first_note(calling("/who", serve), "server").contains("“server” shows nothing")
+    );
 }
 
 #[test]
@@ -190,10 +248,11 @@ fn udp_works_over_both_families() {
         }
     };
     let services = Services::new("udp").service("server", echo).client("client", async |host| {
+        let notes = Notes::of(&host);
         let (socket, mut bytes) = (UdpSocket::bind("0.0.0.0:0").await?, [0; 9]);
         socket.send_to(b"ping", "server:53").await?;
         let (length, from) = socket.recv_from(&mut bytes).await?;
-        Notes::of(&host).add(format!("{} from {from}", String::from_utf8_lossy(&bytes[..length])));
+        notes.add(format!("{} from {from}", String::from_utf8_lossy(&bytes[..length])));
         io::Result::Ok(())
     });
     assert_eq!(noted(services, "end 1s"), ["ping from 127.1.0.1:53"]);
@@ -232,19 +291,17 @@ fn after_a_power_cut_only_a_keep_alive_ends_the_silence() {
 #[test]
 fn an_idle_node_is_not_woken_and_a_timer_is_on_time() {
     let services = Services::new("idle").service("server", serve).client("client", async |host| {
-        let begun = Instant::now();
+        let (notes, begun) = (Notes::of(&host), Instant::now());
         sleep(ms(7_007)).await;
-        Notes::of(&host).add(begun.elapsed().as_millis());
+        notes.add(begun.elapsed().as_millis());
     });
-    let test = one_run(services, "end 60s").always("It is on time", |nodes| {
-        match shown::<Vec<String>>(&nodes, "client") {
-            Some(notes) if *notes != ["7007"] => Err(format!("{notes:?}")),
-            _ => Ok(()),
-        }
-    });
-    let tally =
-        test.sometimes("It wakes", |nodes| shown::<Vec<String>>(&nodes, "client").is_some()).run();
-    assert!(tally.steps < 10, "{}", tally.steps);
+    let test = one_run(services, "end 60s");
+    let tally = test
+        .sometimes("It is on time", |nodes| {
+            shown::<Vec<String>>(&nodes, "client").is_some_and(|it| *it == ["7007"])
+        })
+        .run();
+    assert!(tally.times("sometimes", "It is on time") == 1 && tally.steps < 10, "{tally:?}");
 }
 
 /// Threads race for a lock, sleep, and wait for each other. What comes of it goes over the network.

@@ -6,12 +6,12 @@ use super::{Hosted, Node, NodeId, Packet, Random, WriteId, debug_text};
 use crate::clients::Requests;
 use happens_before::process::Context;
 use std::any::Any;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Debug};
 use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
 /// A node's only access to the world. Nothing is sent or written until the node's method returns.
@@ -184,7 +184,12 @@ impl<N: Node> Io<N> {
 impl<N: Node> Io<N> {
     /// Ends the node, which is started again soon. All else that this call of it has done is discarded.
     #[doc(hidden)]
-    pub fn exit(&mut self, reason: &'static str) {
+    pub fn exit(&mut self, reason: &str) {
+        // The simulator keeps only reasons that last for ever, so each different one is leaked once.
+        static REASONS: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
+        let mut known = REASONS.lock().unwrap_or_else(PoisonError::into_inner);
+        let reason = known.get(reason).copied().unwrap_or_else(|| reason.to_string().leak());
+        known.insert(reason);
         self.outputs.push(Output::Exit(reason));
     }
 

@@ -4,17 +4,20 @@ use super::{Io, Node, NodeId};
 use happens_before::diagram::instant_text;
 use happens_before::run::Run;
 use happens_before::world::{EventId, TraceEventKind};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 
 thread_local! {
     /// What has been said in the current step, if this thread keeps a log.
     static SAID: RefCell<Option<Vec<(NodeId, Said)>>> = const { RefCell::new(None) };
+    /// The first event of that step.
+    static STEP: Cell<EventId> = const { Cell::new(0) };
 }
 
 enum Said {
     Line(String),
     Description(String),
+    Earlier(Vec<EventId>),
 }
 
 /// Ends the logging even if the run panics.
@@ -39,31 +42,45 @@ struct Line {
 #[derive(Default)]
 pub(crate) struct Notes {
     lines: Vec<Line>,
-    /// The nodes' sentences about their steps, each with the step's first event.
-    pub descriptions: Vec<(EventId, String)>,
+    /// The nodes' sentences about their steps, each with the step's input.
+    descriptions: Vec<(EventId, String)>,
+    /// The inputs of the earlier steps that each goes on from.
+    links: Vec<(EventId, Vec<EventId>)>,
 }
 
 impl Notes {
     /// Plays a run up to `until_us`.
     pub fn of(start: impl FnOnce() -> Option<Run>, until_us: u64) -> Notes {
-        let (_logging, mut notes, mut first) = (Logging, Notes::default(), 0);
+        let (_logging, mut notes) = (Logging, Notes::default());
         SAID.set(Some(Vec::new()));
+        STEP.set(0);
         let Some(mut run) = start() else { return notes };
         run.keep_no_checkpoints();
         loop {
             for (node, said) in SAID.replace(Some(Vec::new())).unwrap_or_default() {
-                match said {
-                    Said::Line(text) => notes.add_line(run.time_us(), node, text),
-                    Said::Description(text) => {
-                        notes.descriptions.extend(input_of(&run, first, node).zip(Some(text)));
+                let input = |first| input_of(&run, first, node);
+                match (said, input(STEP.get())) {
+                    (Said::Line(text), _) => notes.add_line(run.time_us(), node, text),
+                    (Said::Description(text), Some(id)) => notes.descriptions.push((id, text)),
+                    (Said::Earlier(steps), Some(id)) => {
+                        notes.links.push((id, steps.into_iter().filter_map(input).collect()))
                     }
+                    (_, None) => {}
                 }
             }
-            first = run.event_count();
+            STEP.set(run.event_count());
             if !(run.next_time().is_some_and(|us| us <= until_us) && run.step()) {
                 return notes;
             }
         }
+    }
+
+    /// Gives another run of the same scenario what the nodes have said about its steps.
+    pub fn annotate(&self, run: &mut Run) {
+        self.descriptions
+            .iter()
+            .for_each(|(id, sentence)| run.describe_step(*id, sentence.clone()));
+        self.links.iter().for_each(|(id, earlier)| run.link_step(*id, earlier.clone()));
     }
 
     /// Of a node's equal lines in a row, only the first and the last are kept.
@@ -112,6 +129,20 @@ impl<N: Node> Io<N> {
     /// An operation is otherwise just "an operation" there.
     pub fn describe_step(&self, sentence: impl Display) {
         self.say(Said::Description, sentence);
+    }
+
+    /// Identifies the current step for [`link_step`](Io::link_step), while a log is kept.
+    #[doc(hidden)]
+    pub fn step(&self) -> Option<u32> {
+        self.is_logging().then(|| STEP.get())
+    }
+
+    /// Says which of its earlier steps the node goes on from in this one.
+    #[doc(hidden)]
+    pub fn link_step(&self, earlier: Vec<u32>) {
+        SAID.with_borrow_mut(|all| {
+            all.as_mut().map(|it| it.push((self.id(), Said::Earlier(earlier))))
+        });
     }
 
     /// Whether [`log`](Io::log) keeps its lines, as it does only for the report of a failure. Nothing

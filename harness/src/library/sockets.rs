@@ -24,6 +24,12 @@ pub const GRACE_US: u64 = 2_000_000;
 /// How long after it has [exited](Io::exit) a program is started again.
 pub const RESTART_DELAY_US: u64 = 200_000;
 
+/// The reasons for which such a node exits. The error follows the last.
+pub const HAS_STOPPED: &str = "it was asked to stop";
+pub const WAS_NOT_LISTENING: &str = "it was asked to stop, and has no graceful stop";
+pub const WAS_TOO_SLOW: &str = "it did not stop in time, and was killed";
+pub const HAS_FAILED: &str = "its entry point has returned the error ";
+
 /// Whether these are nodes with [`OwnSockets`].
 pub(crate) fn has_sockets(declaration: &Declaration) -> bool {
     declaration.name == "library" && declaration.orders.iter().any(|it| it.name == RESET.name)

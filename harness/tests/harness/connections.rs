@@ -107,6 +107,42 @@ fn only_a_restart_or_a_long_silence_breaks_a_connection() {
     }
 }
 
+/// Counts its broken connections, which have TCP's timing.
+#[derive(Debug)]
+struct Patient {
+    breaks: u32,
+}
+
+impl Node for Patient {
+    type Message = ();
+    type Timer = ();
+
+    const CONNECTION_TIMEOUT: Option<Duration> = Some(ms(60_000));
+    const HAS_TCP_TIMING: bool = true;
+
+    fn start(_: &mut Io<Self>) -> Self {
+        Patient { breaks: 0 }
+    }
+
+    fn on_disconnect(&mut self, _: NodeId, _: &mut Io<Self>) {
+        self.breaks += 1;
+    }
+
+    fn on_message(&mut self, _: NodeId, (): (), _: &mut Io<Self>) {}
+
+    fn on_timer(&mut self, (): (), _: &mut Io<Self>) {}
+}
+
+#[test]
+fn with_the_timing_of_tcp_a_crash_breaks_a_connection_at_once_and_a_partition_does_not() {
+    for (fault, breaks) in [("crash n2", 1), ("partition n1 | n2", 0)] {
+        let text = format!(
+            "protocol library\nnodes 2\nat 1s {fault}\nend 1200ms\nexpect n1 breaks {breaks}"
+        );
+        Harness::<Cluster<Patient>>::new("patient").scenario(&text).seeds(0..1).run();
+    }
+}
+
 /// n1 sends three messages on its first connection and closes it. The fourth must not arrive.
 #[derive(Debug, Default)]
 struct Closing {

@@ -10,6 +10,7 @@ mod failures;
 mod gossip;
 mod library;
 mod names;
+mod notes;
 mod one_server;
 mod progress;
 mod properties;

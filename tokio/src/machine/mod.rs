@@ -36,6 +36,8 @@ pub struct Kernel {
     pub threads: Threads,
     pub settings: Settings,
     pub news: News,
+    /// The error that the program's entry point has returned.
+    pub error: Option<String>,
     /// Whether the harness keeps a log of this run.
     pub is_logging: bool,
 }
@@ -67,6 +69,7 @@ impl Machine {
             threads: Threads::new(io.rng()),
             settings: io.settings(),
             news: News::default(),
+            error: None,
             is_logging: io.is_logging(),
         };
         Arc::new(Machine { kernel: Mutex::new(kernel), idle: Condvar::new() })

@@ -197,7 +197,11 @@ impl Sockets {
             }
             &mut Role::Stream(id) => {
                 let connection = self.connections.get_mut(&id).ok_or(ENOTCONN)?;
-                Ok((connection.read(most, peeks, &mut self.random)?, None))
+                let bytes = connection.read(most, peeks, &mut self.random)?;
+                if let Some(arrival) = connection.arrival.filter(|_| !bytes.is_empty()) {
+                    self.origins.read(arrival, !id.is_opener);
+                }
+                Ok((bytes, None))
             }
             _ => Err(ENOTCONN),
         }

@@ -5,6 +5,7 @@
 
 use super::addresses::host_of;
 use super::options::Timers;
+use super::origins::Step;
 use super::packet::{Content, Receipt, Segment, StreamId};
 use super::{Errno, Events};
 use crate::labels::{Label, Labeller};
@@ -59,6 +60,8 @@ pub struct Connection {
     changes: u64,
 
     received: VecDeque<u8>,
+    /// The step in which the last of them arrived.
+    pub arrival: Option<Step>,
     /// How many bytes have been read here without the peer knowing it.
     unreported: usize,
     has_peer_closed: bool,
@@ -97,6 +100,7 @@ impl Connection {
             error: None,
             changes: 0,
             received: VecDeque::new(),
+            arrival: None,
             unreported: 0,
             has_peer_closed: false,
             has_stopped_reading: false,

@@ -5,6 +5,7 @@ mod addresses;
 mod calls;
 mod connection;
 mod options;
+mod origins;
 mod packet;
 
 pub use addresses::{Addresses, address_of, host_of, node_at};
@@ -16,6 +17,7 @@ use happens_before_test::library::Random;
 use happens_before_test::{Io, Node, NodeId};
 use libc::{EPOLLERR, EPOLLHUP, EPOLLIN, EPOLLOUT};
 use options::Options;
+use origins::Origins;
 use packet::{Content, Datagram, Segment, StreamId};
 use rand_core::Rng;
 use std::collections::{BTreeMap, VecDeque};
@@ -74,6 +76,7 @@ pub struct Sockets {
     outgoing: Vec<(NodeId, Packet)>,
     /// What the report of a failure should say about the current step.
     pub descriptions: Vec<String>,
+    pub origins: Origins,
     /// Why the test fails, if the program has used an address that no node has.
     pub mistake: Option<String>,
 }
@@ -98,6 +101,7 @@ impl Sockets {
             random,
             outgoing: Vec::new(),
             descriptions: Vec::new(),
+            origins: Origins::default(),
             mistake: None,
         }
     }
@@ -183,6 +187,9 @@ impl Sockets {
     fn receive_segment(&mut self, peer: NodeId, segment: &Segment, now: Duration) -> bool {
         let id = segment.receivers_id(peer);
         if let Some(connection) = self.connections.get_mut(&id) {
+            if matches!(segment.content, Content::Bytes(_)) && !segment.is_delivered() {
+                connection.arrival = self.origins.step;
+            }
             self.descriptions.extend(connection.receive(segment, now));
             return true;
         }

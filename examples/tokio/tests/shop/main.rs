@@ -51,5 +51,6 @@ fn a_key_for_each_request_is_found() {
     assert_eq!(failure.check, "No order is charged twice");
     assert!(failure.shrunk.lines().filter(|it| it.starts_with("at ")).count() <= 4, "{report}");
     assert!(report.contains("The customer places order"), "{report}");
-    assert!(report.contains("shop -> bank  POST /charge"), "{report}");
+    assert_eq!(report.matches("customer -> shop  PUT /orders/").count(), 2, "{report}");
+    assert_eq!(report.matches("POST /charge idempotency_key=").count(), 2, "{report}");
 }

@@ -61,6 +61,7 @@ pub(super) fn choose<'a>(
     for (_, add_steps) in RULES.iter().filter(|(name, _)| *name != run.left_out_rule) {
         add_steps(&mut chooser);
     }
+    super::requests::add(&mut chooser);
     chooser.steps.order_by_key(|step| step.event);
     chooser.merge_equal_reads();
     chooser.steps

@@ -14,6 +14,7 @@ mod messages;
 mod parting;
 mod past;
 mod places;
+mod requests;
 mod rules;
 mod values;
 
@@ -128,6 +129,13 @@ impl Run {
     #[doc(hidden)]
     pub fn describe_step(&mut self, event: EventId, sentence: String) {
         self.described_steps.insert(event, sentence);
+    }
+
+    /// Says which earlier steps of its node a step goes on from, each by its first event. The messages that
+    /// have led to such a step are shown with it.
+    #[doc(hidden)]
+    pub fn link_step(&mut self, event: EventId, earlier: Vec<EventId>) {
+        self.earlier_steps.insert(event, earlier);
     }
 
     /// Explains a failure at the cursor that none of the run's checks has found, such as a test's own
