@@ -117,10 +117,8 @@ impl<P: Protocol> Harness<P> {
             Ok(line) => file += &(line + "\n"),
             Err(error) => json_error = Some(error.to_string()),
         });
-        let lines = |items: Vec<String>| {
-            items.iter().flat_map(|it| it.split('\n')).map(String::from).collect()
-        };
-        failure.steps = lines(run.transcript().steps());
+        let steps = run.transcript().steps();
+        failure.steps = steps.iter().flat_map(|it| it.split('\n')).map(String::from).collect();
         failure.log = notes.log(&run.display_names());
         let path = trace_path(&self.name, failure.seed, &file);
         json_error.map_or_else(|| save(&path, &file), Err)?;
