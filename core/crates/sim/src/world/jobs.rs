@@ -195,7 +195,7 @@ pub trait Pictures {
     fn stored_value(&self, node: NodeId, key: &str) -> Option<Text>;
     /// The last `count` entries of the node's log.
     fn cells(&self, node: NodeId, count: usize) -> Option<Cells>;
-    /// See [`Protocol::note_while_down`](super::Protocol::note_while_down).
+    /// See [`Protocol::note_while_down`].
     fn note_while_down(&self, node: NodeId) -> Option<&'static str>;
     /// The last `count` entries of the log that a node would recover from its disk now.
     fn cells_on_disk(&self, kernel: &Kernel, node: NodeId, count: usize) -> Cells;
