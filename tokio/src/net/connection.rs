@@ -235,9 +235,7 @@ impl Connection {
     pub fn receive(&mut self, segment: &Segment, now: Duration) -> Option<String> {
         match segment.content {
             _ if self.phase == Phase::Failed => {
-                let is_answered =
-                    !matches!(segment.content, Content::Reset) && !segment.is_delivered();
-                self.unsent.extend(is_answered.then_some(Content::Reset));
+                self.unsent.extend(segment.calls_for_reset().then_some(Content::Reset));
             }
             Content::Reset => self.fail(self.error_of_reset()),
             // It counts as delivered only once its answer has arrived, so its sender may repeat it.

@@ -80,6 +80,11 @@ impl Segment {
         StreamId { peer: sender, number: self.id.number, is_opener: !self.id.is_opener }
     }
 
+    /// Whether a reset answers it if its connection is gone. A reset or a late copy gets no answer.
+    pub fn calls_for_reset(&self) -> bool {
+        !matches!(self.content, Content::Reset) && !self.is_delivered()
+    }
+
     pub fn is_delivered(&self) -> bool {
         self.sequence < self.receipt.count()
     }
@@ -122,12 +127,11 @@ impl Packet {
         }
     }
 
-    /// What a machine answers if no socket takes this. A late copy gets no answer.
+    /// What a machine answers if no socket takes this.
     pub(crate) fn refusal(&self) -> Option<Packet> {
         let Packet::Segment(segment) = self else { return None };
-        let is_answered = !matches!(segment.content, Content::Reset) && !segment.is_delivered();
         let (id, receipt) = (segment.receivers_id(segment.id.peer), Receipt::default());
-        is_answered.then(|| {
+        segment.calls_for_reset().then(|| {
             Packet::Segment(Arc::new(Segment {
                 id,
                 sequence: 0,
