@@ -17,6 +17,7 @@ const PAGE = "BENCHMARKS.md";
 /** The scripts that print their own reports, by the name that selects them. */
 const SCRIPTS = {
   porcupine: "scripts/bench/porcupine.mjs",
+  jobs: "scripts/bench/jobs.mjs",
   simpy: "scripts/bench/simpy.mjs",
   "page/size": "scripts/build/size.mjs",
   ...Object.fromEntries(

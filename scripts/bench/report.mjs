@@ -135,6 +135,7 @@ export function summary({ machine, lines, reports }, template) {
     machine,
     comparisons: table(["Workload", "Our speed"], comparisons),
     speeds: table(["Workload", "Result"], speeds),
+    jobs: read("jobs", /^(\|.*)/gm).join("\n"),
     sizes: table(["WebAssembly module", "Size", "After gzip"], sizes),
     visits: table(["Visit to the site", "Downloaded, after gzip", "Files"], visits),
   };

@@ -2,13 +2,13 @@
 // Node, in turn and by CPU time: `node scripts/bench/simpy.mjs [COMMAND [ENGINE]]`. Needs Python 3
 // and `npm run build`. It fails unless all three give the same latencies.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildCommand, COMMAND } from "../build/command.mjs";
 import { FULL, TARGET_DIR } from "../build/wasm-build.mjs";
 import { loadBuild } from "../lib/builds.mjs";
 import { run } from "../lib/stages.mjs";
+import { timed } from "./jobs/job.mjs";
 import { quantile } from "./tracing.mjs";
 
 const [RATE, SECONDS, ROUNDS] = [2_000, 60, 5];
@@ -25,12 +25,9 @@ const SHOP = readFileSync("core/crates/protocols/src/system/tests/steady.hb", "u
  * @typedef {{ seconds: number, requests: number, latencies: number[] }} Sample */
 
 /** The JSON that a program prints, and its CPU time. @param {string[]} words */
-function timed(...words) {
-  const printed = execFileSync("sh", ["-c", '"$@" && times', "sh", ...words], { encoding: "utf8" });
-  const lines = printed.trim().split("\n");
-  const times = [...(lines.at(-1) ?? "").matchAll(/(\d+)m([\d.]+)s/g)];
-  const seconds = times.reduce((sum, [, min, s]) => sum + 60 * Number(min) + Number(s), 0);
-  return { ...JSON.parse(lines.slice(0, -2).join("")), seconds };
+function printed(...words) {
+  const { stdout, seconds } = timed(words);
+  return { ...JSON.parse(stdout), seconds };
 }
 
 const [given, build = FULL.name] = process.argv.slice(2);
@@ -42,7 +39,7 @@ const { Engine } = await loadBuild(build);
 
 /** @returns {Sample & { digest: string }} */
 function inCommand() {
-  const { seconds, digest, measurements } = timed(given ?? COMMAND, "run", "--json", FILE);
+  const { seconds, digest, measurements } = printed(given ?? COMMAND, "run", "--json", FILE);
   const { requests, last } = measurements;
   const latencies = ["mean-latency", "p50", "p99"].map((it) => last[`overall-${it}`] / 1_000);
   return { seconds, digest, requests, latencies };
@@ -60,7 +57,7 @@ function inEngine() {
 
 const rounds = Array.from({ length: ROUNDS }, () => {
   /** @type {Sample} */
-  const peer = timed(PYTHON, "bench/peers/shop.py", String(RATE), String(SECONDS));
+  const peer = printed(PYTHON, "bench/peers/shop.py", String(RATE), String(SECONDS));
   const [command, page] = [inCommand(), inEngine()];
   assert.equal(page.digest, command.digest, "The engine and the command played different runs.");
   assert.ok(
