@@ -27,7 +27,8 @@ use shared::status::{Status, judged};
 use std::process::ExitCode;
 use systems::{causal, check, design, maelstrom, quorum};
 
-#[cfg(feature = "mimalloc")]
+/// Pictures and recordings make many short strings, and with musl's allocator the threads of a sweep
+/// wait for each other.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -141,5 +142,6 @@ fn main() -> ExitCode {
             Status::Done
         }
     };
+    shared::progress::end();
     if output::finish() { status } else { Status::Unreadable }.into()
 }

@@ -9,6 +9,8 @@ use crate::text::one_line;
 use happens_before_consistency::linear::Budget;
 use serde::Serialize;
 
+const STEPS_BETWEEN_REPORTS: u64 = 1_000_000;
+
 /// Options for a check. Anything that is not set is guessed from the history.
 #[derive(Clone, Debug)]
 pub struct Options {
@@ -29,6 +31,8 @@ pub struct Options {
     pub explanation_steps: u64,
     /// Whether to keep checking the other keys after one has a violation.
     pub every_key: bool,
+    /// Is told from time to time how many steps the search has taken, and how many it may take.
+    pub on_progress: fn(u64, u64),
 }
 
 impl Default for Options {
@@ -44,6 +48,7 @@ impl Default for Options {
             bytes,
             explanation_steps,
             every_key: false,
+            on_progress: |_, _| {},
         }
     }
 }
@@ -212,10 +217,15 @@ fn judge_with_example(
 
 fn finish(source: &Source, options: &Options) -> Result<Inquiry, Unreadable> {
     let mut inquiry = Inquiry::of(source, options)?;
-    while inquiry.advance(u64::MAX) {}
+    let search = |inquiry: &mut Inquiry| {
+        while inquiry.advance(STEPS_BETWEEN_REPORTS) {
+            (options.on_progress)(inquiry.progress().steps, options.steps);
+        }
+    };
+    search(&mut inquiry);
     if options.every_key {
         inquiry.raise(options.steps, options.bytes);
-        while inquiry.advance(u64::MAX) {}
+        search(&mut inquiry);
     }
     Ok(inquiry)
 }

@@ -33,7 +33,6 @@ export async function buildCommand(profile, target) {
   const how = ["--locked", "--profile", profile, ...(target ? ["--target", target] : [])];
   // The compiler of users' programs takes minutes to build, so an install from source leaves it out.
   const features = profile === "release" ? ["jit"] : [];
-  if (target?.endsWith("-musl")) features.push("mimalloc");
   const enabled = features.flatMap((name) => ["--features", name]);
   const args = ["build", "--package", "happens-before-cli", ...how, ...enabled];
   await runAsync("cargo", args, { env: STATIC_RUNTIME });

@@ -53,7 +53,7 @@ test("the command's notices have its own crates", () => {
 
 // Long, because cargo must download these crates.
 test.runIf(isLong)("a released command's notices have its compiler and its allocator", () => {
-  const notices = commandLicences("x86_64-unknown-linux-musl", ["jit", "mimalloc"]);
+  const notices = commandLicences("x86_64-unknown-linux-musl", ["jit"]);
   const names = namesIn(notices);
   for (const name of ["wasmtime", "cranelift-codegen", "mimalloc"]) expect(names).toContain(name);
   expect(notices).toContain("Microsoft Corporation, Daan Leijen");

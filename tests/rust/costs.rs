@@ -46,7 +46,7 @@ fn the_same_pause_is_the_same_outage_under_every_protocol() {
 fn a_protocol_without_a_leader_gets_no_figures_for_its_crash() {
     let text = "protocol raft\nnodes 3\nclient c1 every 100ms put x\nat 900ms crash leader\nend 2s";
     let protocols = ["raft", "abd"].map(|it| find(it).unwrap());
-    let comparison = Comparison::of(text, &protocols, &[]).unwrap();
+    let comparison = Comparison::of(text, &protocols, &[], |_, _| {}).unwrap();
     let [raft, abd] = &comparison.columns[..] else { panic!("{:?}", comparison.columns) };
     assert_eq!((raft.counted_runs, abd.counted_runs), (1, 0));
     assert!(abd.not_applied[0].contains("crash leader"), "{abd:?}");

@@ -24,6 +24,7 @@ const TABLES = new Map([
 ]);
 /** The command's exit code for input that it cannot use. */
 const UNUSABLE = 3;
+const QUIET_S = 2;
 
 function report(level: "error" | "warning", problem: string): void {
   console.error(`${level}: ${problem.replaceAll(/\p{Cc}/gu, " ")}`);
@@ -32,6 +33,13 @@ function report(level: "error" | "warning", problem: string): void {
 function complain(problem: string): void {
   report("error", problem);
   process.exitCode = UNUSABLE;
+}
+
+/** Replaces the last line of a terminal, once grading has taken a while. */
+function showProgress(text: string): void {
+  if (!process.stderr.isTTY || process.uptime() < QUIET_S) return;
+  process.stderr.clearLine(0);
+  process.stderr.write(`\r${text}`);
 }
 
 /** `wanted` is a route's name, or a link to a route or an assignment. */
@@ -78,8 +86,13 @@ async function grade(folder = "", table = "", assignment?: string): Promise<void
   await addFolder(gradebook, folder);
   const replayer = new Replayer(startThread);
   try {
-    if (csvOf !== predictionsCsv) while (await gradebook.gradeNext((it) => replayer.replay(it)));
+    if (csvOf !== predictionsCsv)
+      while (await gradebook.gradeNext((it) => replayer.replay(it))) {
+        const { done, all } = gradebook.replays;
+        showProgress(texts.replayProgress(done, all));
+      }
   } finally {
+    showProgress("");
     replayer.dismiss();
   }
   process.stdout.write(csvOf(gradebook.learners, itinerary));

@@ -9,6 +9,7 @@ use crate::shared::input;
 use crate::shared::markdown::{Fenced, try_blocks};
 use crate::shared::output::{out, out_line};
 use crate::shared::play;
+use crate::shared::progress;
 use crate::shared::status::Status;
 use happens_before::export::{BlockError, block_among, block_scenario_among};
 use happens_before::language::{Diagnostic, span_us};
@@ -68,7 +69,7 @@ pub fn run(arguments: &Arguments) -> Status {
                 out!("{page}");
                 return status;
             }
-            Err(why) => eprint!("{why}"),
+            Err(why) => eprintln!("{}", why.trim_end()),
         }
     } else {
         match html(&text, options, lab, &name) {
@@ -77,7 +78,7 @@ pub fn run(arguments: &Arguments) -> Status {
                 return status;
             }
             Err(BlockError::Text(wrong)) => errors::complain(&wrong, &text, &name),
-            Err(wrong) => eprint!("{}", wrong.render(&text, &name)),
+            Err(wrong) => eprintln!("{}", wrong.render(&text, &name).trim_end()),
         }
     }
     Status::Unreadable
@@ -170,6 +171,7 @@ pub fn embedded(
     for found in
         blocks.iter().filter(|found| !found.is_shown && (takes_mermaid || !found.is_mermaid))
     {
+        progress::begin(format_args!("Drawing the block at line {}", found.first()));
         let (html, status) = block_html(found, path, lab)?;
         worst = worst.max(status);
         let opening = *found.lines.start() as usize - 1;

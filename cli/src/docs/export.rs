@@ -2,14 +2,18 @@
 
 use crate::shared::arguments::time_of;
 use crate::shared::input;
-use crate::shared::output::out;
+use crate::shared::output::{out, write_bytes};
 use crate::shared::play;
+use crate::shared::progress;
 use crate::shared::status::Status;
 use happens_before::export::{SHIVIZ_BYTES_MAX, mermaid, shiviz_within};
-use happens_before::recorded::record;
+use happens_before::recorded::{Line, record};
 use happens_before::run::{EVENTS_MAX, seconds};
 use happens_before_maelstrom::edn::jepsen;
 use std::path::PathBuf;
+
+/// A recording is written in pieces of about this size, because each write is a system call.
+const CHUNK_BYTES: usize = 1 << 16;
 
 /// What to write.
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
@@ -73,9 +77,17 @@ pub fn run(arguments: &Arguments) -> Status {
         Form::Mermaid => out!("{}", mermaid(&run)),
         Form::Json => {
             let until_us = run.time_us();
-            record(&mut run, until_us, None, &mut |line| match serde_json::to_string(line) {
-                Ok(line) => out!("{line}\n"),
-                Err(error) => eprintln!("error: {error}"),
+            progress::begin("Writing the recording");
+            let mut lines = Vec::new();
+            record(&mut run, until_us, None, &mut |line| {
+                serde_json::to_writer(&mut lines, line).expect("a line has only plain data");
+                lines.push(b'\n');
+                if lines.len() >= CHUNK_BYTES || matches!(line, Line::End(_)) {
+                    write_bytes(&std::mem::take(&mut lines));
+                }
+                if let Line::Event(event) = line {
+                    progress::advance(event.t, until_us);
+                }
             });
         }
     }

@@ -11,6 +11,7 @@ use crate::shared::guests::{self, Unrunnable};
 use crate::shared::input;
 use crate::shared::output::{out, out_line, plain, print_json};
 use crate::shared::play;
+use crate::shared::progress;
 use crate::shared::status::{Judged, Status, refuse_flag};
 use happens_before::declare::Declaration;
 use happens_before::export::{BlockError, block_scenario_among};
@@ -118,7 +119,10 @@ pub fn run(arguments: &Arguments) -> Judged {
         }
     }
     let mut results = Vec::new();
-    for file in files {
+    let count = files.len() as u64;
+    progress::begin("Testing the files");
+    for (done, file) in (0..).zip(files) {
+        progress::advance(done, count);
         let Some(source) = sources::open(&file) else {
             status = Status::Unreadable;
             continue;

@@ -7,6 +7,7 @@ use crate::shared::errors;
 use crate::shared::input;
 use crate::shared::output::{counted, note, out, plain, print_json};
 use crate::shared::play;
+use crate::shared::progress;
 use crate::shared::protocol_names;
 use crate::shared::status::{Judged, Status};
 use happens_before::catalogue::{self, Entry};
@@ -96,10 +97,12 @@ pub fn run(arguments: &Arguments) -> Judged {
         return Err(Status::Unreadable);
     }
     let seeds = arguments.seeds.map_or(Vec::new(), |seeds| (seeds.from..seeds.to).collect());
-    let comparison = Comparison::of(&text, &protocols, &seeds).map_err(|wrong| {
-        errors::complain(&wrong, &text, &arguments.file.display().to_string());
-        Status::Unreadable
-    })?;
+    progress::begin("Playing each protocol");
+    let comparison =
+        Comparison::of(&text, &protocols, &seeds, progress::advance).map_err(|wrong| {
+            errors::complain(&wrong, &text, &arguments.file.display().to_string());
+            Status::Unreadable
+        })?;
     let mut claims = Claims::default();
     comparison.claims.into_iter().for_each(|own| claims.append(own));
     let columns = comparison.columns;

@@ -5,6 +5,7 @@ use crate::search::seeds::{Seeds, seeds};
 use crate::shared::errors;
 use crate::shared::input;
 use crate::shared::output::{counted, out, print_json};
+use crate::shared::progress;
 use crate::shared::status::{Judged, Status, refuse_flag};
 use happens_before::explore::{PromiseResult, Row, SYSTEMS, Survey, SystemModel, system_text};
 use happens_before::language::Diagnostic;
@@ -70,7 +71,8 @@ pub fn print(arguments: &Arguments, words: &str) -> Status {
 pub fn run(arguments: &Arguments) -> Judged {
     let protocol = input::protocol(&arguments.protocol).ok_or(Status::Unreadable)?;
     let (settings, Seeds { from, to }) = (arguments.settings(), arguments.seeds);
-    let survey = Survey::of(protocol.declaration.name, &settings, from..to);
+    progress::begin("Playing each system model");
+    let survey = Survey::of(protocol.declaration.name, &settings, from..to, progress::advance);
     let survey = survey.map_err(|wrong| refuse(&wrong, &settings))?;
     let claims = survey.claims();
     let Survey { rows, unknown, not_judged, limits, .. } = survey;

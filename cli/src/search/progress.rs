@@ -1,6 +1,9 @@
-//! Prints a long command's progress on standard error. It reports by the number of runs, because
-//! the command has no clock.
+//! Prints a search's progress on standard error. It reports by the number of runs, so that a log has
+//! the same lines on every machine.
 
+use crate::shared::progress;
+
+const TASK: &str = "Playing the seeds";
 /// The most progress lines that one command prints.
 const TIMES: u64 = 50;
 /// The fewest runs between two progress lines.
@@ -18,6 +21,7 @@ pub struct Progress {
 impl Progress {
     /// Starts counting towards `all` runs.
     pub fn new(all: u64) -> Progress {
+        progress::begin(TASK);
         Progress { least: RUNS_LEAST, all, done: 0, failing: 0 }
     }
 
@@ -35,6 +39,9 @@ impl Progress {
     pub fn done(&mut self, fails: bool) {
         self.done += 1;
         self.failing += u64::from(fails);
+        // A failing run may have been shrunk meanwhile.
+        progress::begin(TASK);
+        progress::advance(self.done, self.all);
         if self.done.is_multiple_of((self.all / TIMES).max(self.least)) {
             let Progress { all, done, failing, .. } = self;
             eprintln!("{done} of {all} runs, {failing} failed");

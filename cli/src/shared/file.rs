@@ -80,6 +80,7 @@ pub fn replace<T>(
         fill(&mut out).and_then(|result| out.flush().map(|()| result))
     };
     if is_stream(path) {
+        super::progress::end();
         // If standard output is a file, a second descriptor would have a position of its own.
         return match is_same(path, "/dev/stdout".as_ref()) {
             true => write(&mut io::stdout()),

@@ -4,6 +4,7 @@ use crate::shared::errors::complain;
 use crate::shared::file::{Limit, TextFile, is_standard};
 use crate::shared::guests;
 use crate::shared::kinds::Kind;
+use crate::shared::progress;
 use crate::shared::protocol_names;
 use crate::shared::recordings::{self, is_recording};
 use crate::shared::status::Status;
@@ -104,10 +105,13 @@ pub fn load(path: &Path) -> Result<Run, Status> {
 pub fn run_of(text: &str, path: &Path) -> Result<Run, Status> {
     refuse_diagram(text, path)?;
     guests::prepare_or_complain(text, path)?;
-    guests::run(text).map_err(|wrong| {
+    let mut run = guests::run(text).map_err(|wrong| {
         complain(&wrong, text, &path.display().to_string());
         Status::Unreadable
-    })
+    })?;
+    progress::begin("Playing the run");
+    run.report_progress(progress::advance);
+    Ok(run)
 }
 
 /// The text of a scenario file. If it has a program, that is ready to run.

@@ -10,6 +10,7 @@ pub mod kinds;
 pub mod markdown;
 pub mod output;
 pub mod play;
+pub mod progress;
 pub mod protocol_names;
 pub mod recording;
 pub mod recordings;

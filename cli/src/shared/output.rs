@@ -1,6 +1,7 @@
 //! Writes to standard output and standard error. A reader may stop early, as `head` does. The
 //! command then does its work in silence, so that its exit code is still the verdict.
 
+use super::progress::without_line;
 use serde::Serialize;
 use std::fmt::Arguments;
 use std::io::{self, ErrorKind, Write};
@@ -11,13 +12,18 @@ static HAS_FAILED: AtomicBool = AtomicBool::new(false);
 
 /// Writes a line to standard error. There is nowhere to report that this fails.
 pub fn write_error(line: Arguments) {
-    let _ = io::stderr().write_all(format!("{line}\n").as_bytes());
+    let _ = without_line(|| io::stderr().write_all(format!("{line}\n").as_bytes()));
 }
 
 /// Writes to standard output, unless an earlier write has failed.
 pub fn write(text: Arguments) {
+    write_bytes(text.to_string().as_bytes());
+}
+
+/// The same for text that is already encoded.
+pub fn write_bytes(text: &[u8]) {
     if !is_closed() {
-        remember(io::stdout().lock().write_fmt(text));
+        remember(without_line(|| io::stdout().write_all(text)));
     }
 }
 

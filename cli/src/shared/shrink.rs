@@ -1,10 +1,13 @@
 //! Shrinks a failing scenario on several threads. The library decides what to try.
 
+use super::progress;
 use crate::shared::guests;
 use happens_before::explore::{Hit, Progress, Proposal, Shrink, ShrinkError, Size};
 use happens_before::protocols::PROTOCOLS;
 use happens_before_maelstrom::Shrinker;
 use happens_before_test::parallel;
+
+const SHRINKING: &str = "Shrinking the failing run";
 
 /// A small scenario that fails.
 pub struct Small {
@@ -39,6 +42,7 @@ pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, 
             let (check, time_us) = (shrinker.check().to_string(), shrinker.time_us());
             return Ok(Small { text: text.to_string(), check, time_us, before, now: before });
         }
+        progress::begin(SHRINKING);
         while !shrinker.progress().over {
             let proposals = shrinker.ask(threads);
             let results = play_all(&proposals, |it| shrinker.play(it));
@@ -56,6 +60,7 @@ pub fn shrink_line(text: &str, threads: usize) -> Result<Small, ShrinkError> {
 }
 
 fn finish(mut shrink: Shrink, threads: usize) -> Small {
+    progress::begin(SHRINKING);
     while !shrink.progress().over {
         let proposals = shrink.ask(threads);
         let results = play_all(&proposals, Proposal::play);

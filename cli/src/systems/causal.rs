@@ -2,6 +2,7 @@
 
 use crate::shared::arguments::path_to_write;
 use crate::shared::output::{counted, out_line, print_json_line};
+use crate::shared::progress;
 use crate::shared::saving::Output;
 use crate::shared::status::{Status, refuse_flag};
 use crate::systems::files;
@@ -59,6 +60,7 @@ pub fn run(arguments: &Arguments) -> Status {
         execution: arguments.execution.clone(),
         relation,
     };
+    progress::begin("Ordering the events of the log");
     let report = match read(&files, &options, arguments.trace.as_deref()) {
         Ok(report) => report,
         Err(status) => return status,

@@ -2,6 +2,7 @@
 
 use super::files;
 use crate::shared::output::{counted, out_line, print_json_line};
+use crate::shared::progress;
 use crate::shared::status::{Judged, Status, refuse_flag};
 use clap::ValueEnum;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -71,6 +72,7 @@ const SHOWN: usize = 20;
 /// Reads a history, checks it and prints the report.
 pub fn run(arguments: &Arguments) -> Judged {
     let files = files::history(&arguments.files).ok_or(Status::Unreadable)?;
+    progress::begin("Checking the history");
     let (model, workload) = arguments.model.unwrap_or_default();
     let options = Options {
         format: arguments.format,
@@ -80,6 +82,7 @@ pub fn run(arguments: &Arguments) -> Judged {
         steps: arguments.budget.unwrap_or(Options::default().steps),
         bytes: BYTES,
         every_key: arguments.every_key,
+        on_progress: progress::advance,
         ..Options::default()
     };
     let mut rules = Rules::default();

@@ -5,7 +5,9 @@ use super::check_counts::is_about_a_check;
 use crate::declare::Family;
 use crate::language::{Action, Diagnostic, Kind, Property, Scenario, set_seed};
 use crate::protocols::Registered;
-use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Counts, Run, Verdict};
+use crate::run::{
+    Claim, ClaimKind, ClaimStatus, Claims, Conclusion, Counts, OnProgress, Run, Verdict,
+};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -47,7 +49,7 @@ pub fn side_by_side(
     protocols: &[&Registered],
     seeds: &[u64],
 ) -> Result<Vec<Column>, Vec<Diagnostic>> {
-    Comparison::of(text, protocols, seeds).map(|comparison| comparison.columns)
+    Comparison::of(text, protocols, seeds, |_, _| {}).map(|comparison| comparison.columns)
 }
 
 /// Everything that [`side_by_side`] finds.
@@ -69,6 +71,7 @@ impl Comparison {
         text: &str,
         protocols: &[&Registered],
         seeds: &[u64],
+        on_progress: OnProgress,
     ) -> Result<Comparison, Vec<Diagnostic>> {
         let original = Run::new(text)?;
         let original_seed = [original.parsed().seed()];
@@ -88,6 +91,8 @@ impl Comparison {
                 let run = Comparison::run(&original, declaration.name, seed)?;
                 let claims = run.claims_in_comparison(original.parsed());
                 column.runs += 1;
+                let done = all_counts.len() * seeds.len() + counts.len() + 1;
+                on_progress(done as u64, (protocols.len() * seeds.len()) as u64);
                 column.violated += u32::from(claims.conclusion() == Conclusion::Violated);
                 column.unknown += u32::from(claims.is_undecided());
                 let not_applied = run.not_applied(original.parsed());

@@ -14,7 +14,7 @@ use crate::language::*;
 use crate::language::{Diagnostic, parse};
 use crate::protocols::{DECLARATIONS, find};
 use crate::rng::Rng;
-use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, why_switched_off};
+use crate::run::{Claim, ClaimKind, ClaimStatus, Claims, OnProgress, why_switched_off};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -89,7 +89,7 @@ pub fn survey_with_unknown(
     settings: &str,
     seeds: core::ops::Range<u64>,
 ) -> Result<(Vec<Row>, u64), Vec<Diagnostic>> {
-    Survey::of(protocol, settings, seeds).map(|survey| (survey.rows, survey.unknown))
+    Survey::of(protocol, settings, seeds, |_, _| {}).map(|survey| (survey.rows, survey.unknown))
 }
 
 /// Everything that a [`survey`] finds.
@@ -115,9 +115,10 @@ impl Survey {
         protocol: &str,
         settings: &str,
         seeds: core::ops::Range<u64>,
+        on_progress: OnProgress,
     ) -> Result<Survey, Vec<Diagnostic>> {
         match DECLARATIONS.iter().find(|it| it.name == protocol) {
-            Some(declared) => play_survey(declared, settings, seeds),
+            Some(declared) => play_survey(declared, settings, seeds, on_progress),
             None => Ok(Survey::default()),
         }
     }
@@ -149,12 +150,14 @@ fn play_survey(
     declared: &'static Declaration,
     settings: &str,
     seeds: core::ops::Range<u64>,
+    on_progress: OnProgress,
 ) -> Result<Survey, Vec<Diagnostic>> {
     let (protocol, mut unknown, mut not_judged) = (declared.name, 0, Vec::new());
     let names = declared.checks.iter().map(|check| check.plain).chain([PROGRESS]);
     let mut rows: Vec<Row> =
         names.map(|name| Row { promise: name.to_string(), kept: Vec::new() }).collect();
-    let mut limits = BTreeSet::new();
+    let (mut limits, mut played) = (BTreeSet::new(), 0);
+    let runs = seeds.end.saturating_sub(seeds.start).saturating_mul(SYSTEMS.len() as u64);
     for system in SYSTEMS {
         let mut failures: Vec<(u64, Option<u64>)> = alloc::vec![(0, None); rows.len()];
         let mut count_failure = |row: usize, seed: u64| {
@@ -167,6 +170,8 @@ fn play_survey(
         for seed in seeds.clone() {
             let text = system_text(protocol, settings, seed, system)?;
             let report = judge_run(&text, CrossChecks::default()).unwrap_or_default();
+            played += 1;
+            on_progress(played, runs);
             unknown += u64::from(report.unknown);
             tally.merge(&report.tally);
             // A scenario that does not parse says nothing about any check. It counts against

@@ -215,14 +215,23 @@ impl Written {
         from: EventId,
         has_flights: bool,
     ) -> Change<'a> {
-        let now = run.stage_for(&self.diagram);
-        let mut change = Change::default();
         let had_event = |index: usize| {
             let events = events_since(run, from);
             from < run.first_event() || events.iter().any(|event| event.node.index() == index)
         };
-        for (index, (was, is)) in self.stage.nodes.iter().zip(&now.nodes).enumerate() {
+        // Without an event a log stays as it is, but more of it is shown at a violation.
+        let is_near_violation =
+            run.violations().first().is_some_and(|it| it.time_us >= self.stage.time_us);
+        let has_new_log = |index: usize| from == 0 || is_near_violation || had_event(index);
+        let mut now = run.stage_with_logs(&self.diagram, &|id| has_new_log(id.index()));
+        let mut change = Change::default();
+        for (index, (was, is)) in self.stage.nodes.iter_mut().zip(&mut now.nodes).enumerate() {
             let mut node = node_change(was, is, &names[index]);
+            if has_new_log(index) {
+                add_log_change(was, is, &mut node);
+            } else {
+                (is.first, is.cells) = (was.first, core::mem::take(&mut was.cells));
+            }
             if had_event(index) {
                 let fields = run.inspect(&names[index]).unwrap_or_default();
                 // Clocks advance between events, so a recorded reading would be stale.
@@ -320,6 +329,19 @@ fn node_change<'a>(was: &NodeView, is: &NodeView, name: &'a str) -> NodeChange<'
         let numbers = |votes: crate::view::Votes| alloc::vec![votes.have, votes.need, votes.of];
         change.votes = Some(is.votes.map_or_default(numbers));
     }
+    if was.state != is.state {
+        change.state = Some(is.state.clone());
+    }
+    if was.waiting_since_us != is.waiting_since_us {
+        change.waiting = Some(is.waiting_since_us.into_iter().collect());
+    }
+    if was.answer != is.answer {
+        change.answer = Some(is.answer.clone());
+    }
+    change
+}
+
+fn add_log_change(was: &NodeView, is: &NodeView, change: &mut NodeChange) {
     // Cells are compared by log index, because the view of a long log follows its end.
     let discarded = is.first.checked_sub(was.first).map(|discarded| discarded as usize);
     let remaining = discarded.and_then(|discarded| was.cells.get(discarded..)).unwrap_or(&[]);
@@ -336,16 +358,6 @@ fn node_change<'a>(was: &NodeView, is: &NodeView, name: &'a str) -> NodeChange<'
                 .collect::<Vec<_>>(),
         );
     }
-    if was.state != is.state {
-        change.state = Some(is.state.clone());
-    }
-    if was.waiting_since_us != is.waiting_since_us {
-        change.waiting = Some(is.waiting_since_us.into_iter().collect());
-    }
-    if was.answer != is.answer {
-        change.answer = Some(is.answer.clone());
-    }
-    change
 }
 
 fn event_line<'a>(run: &Run, id: EventId, names: &'a [String]) -> EventLine<'a> {

@@ -157,7 +157,7 @@ pub use play::trace::LONG_RUN_EVENTS_MAX;
 #[cfg(feature = "serde")]
 pub(crate) use play::trace::is_routine;
 #[doc(hidden)]
-pub use play::yielding::StepGuard;
+pub use play::yielding::{OnProgress, StepGuard};
 #[doc(hidden)]
 pub use slider::{OutcomeTone, OutcomeView, PlayedPosition, SliderView};
 #[doc(hidden)]

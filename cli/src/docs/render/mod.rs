@@ -6,6 +6,7 @@ use crate::shared::arguments::time_of;
 use crate::shared::file::is_standard;
 use crate::shared::output::out;
 use crate::shared::play;
+use crate::shared::progress;
 use crate::shared::saving::Output;
 use crate::shared::status::{Status, refuse_flag};
 use happens_before::picture::Size;
@@ -184,6 +185,7 @@ fn draw(file: &Path, arguments: &Arguments, is_to_folder: bool) -> Result<Status
     let mut worst = Status::Done;
     for instant in at.iter().map(Some).chain(at.is_empty().then_some(None)) {
         worst = worst.max(subject.seek(instant.map(|it| it.time_us), view, file));
+        progress::begin("Drawing the picture");
         let mut texts = subject.drawn(view, arguments)?;
         if is_to_folder {
             let when =

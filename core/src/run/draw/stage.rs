@@ -25,15 +25,28 @@ const ACCUSED_CELLS_MAX: usize = 2_000;
 impl Run {
     /// The nodes, links and messages at the cursor, ready to be drawn.
     pub fn stage(&self) -> StageView {
-        self.stage_with(self.messages())
+        self.stage_with(self.messages(), &|_| true)
     }
 
     /// Like [`stage`](Run::stage), but without messages if the diagram shows flows instead.
     pub fn stage_for(&self, diagram: &Diagram) -> StageView {
-        self.stage_with(if diagram.shows_messages() { self.messages() } else { Vec::new() })
+        self.stage_with_logs(diagram, &|_| true)
     }
 
-    fn stage_with(&self, messages: Vec<MessageView>) -> StageView {
+    /// The same with the logs of only some nodes, because those take most of the time.
+    pub(crate) fn stage_with_logs(
+        &self,
+        diagram: &Diagram,
+        of: &dyn Fn(NodeId) -> bool,
+    ) -> StageView {
+        self.stage_with(if diagram.shows_messages() { self.messages() } else { Vec::new() }, of)
+    }
+
+    fn stage_with(
+        &self,
+        messages: Vec<MessageView>,
+        has_log: &dyn Fn(NodeId) -> bool,
+    ) -> StageView {
         let world = &self.world;
         let kernel = &world.kernel;
         let groups = &kernel.links.groups;
@@ -52,7 +65,7 @@ impl Run {
         };
         StageView {
             time_us: self.now_us,
-            nodes: kernel.ids().map(|id| self.node_view(id)).collect(),
+            nodes: kernel.ids().map(|id| self.node_view(id, has_log(id))).collect(),
             rack: declaration.rack.to_string(),
             rack_note,
             committed: world.members.committed(),
@@ -74,7 +87,7 @@ impl Run {
         !declaration.epoch.is_empty() && self.scenario.meets(counted, declaration)
     }
 
-    fn node_view(&self, id: NodeId) -> NodeView {
+    fn node_view(&self, id: NodeId, has_log: bool) -> NodeView {
         let kernel = &self.world.kernel;
         let declaration = self.declaration();
         let node = kernel.node(id);
@@ -130,11 +143,9 @@ impl Run {
             .violations()
             .first()
             .is_some_and(|it| it.time_us == self.now_us && !it.cells.is_empty());
-        let cells = lost_entries::cells_of(
-            &self.world,
-            id,
-            if is_accused { ACCUSED_CELLS_MAX } else { SHOWN_CELLS_MAX },
-        );
+        let cells_max = if is_accused { ACCUSED_CELLS_MAX } else { SHOWN_CELLS_MAX };
+        let cells = has_log.then(|| lost_entries::cells_of(&self.world, id, cells_max));
+        let cells = cells.unwrap_or_default();
         let machine = summary.as_ref().map_or_default(|summary| summary.state.clone());
         let mut ails = active_faults::on_node(node, kernel.now_us);
         let note = (status == Status::Down).then(|| self.world.members.note_while_down(id));

@@ -9,10 +9,11 @@ use crate::diagram::message_type;
 use crate::language::{Action, shorten};
 use crate::process::NodeId;
 use crate::run::{Run, sentence};
-use crate::world::{EventId, TraceEvent, TraceEventKind};
+use crate::world::{EventId, TraceEvent, TraceEventKind, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::cell::Cell;
 
 /// The most characters of a message's label, and of a line that a program logs.
 const LABEL_MAX: usize = 40;
@@ -23,12 +24,15 @@ pub(in crate::run) struct Phrases<'a> {
     table: Table,
     names: Vec<String>,
     roles: Roles,
+    /// The world in which the last label was found.
+    replayed: Cell<Option<World>>,
 }
 
 impl<'a> Phrases<'a> {
     pub fn new(run: &'a Run) -> Phrases<'a> {
         let table = run.narration_table();
-        Phrases { run, roles: Roles::new(run, &table), table, names: run.display_names() }
+        let (roles, names) = (Roles::new(run, &table), run.display_names());
+        Phrases { run, roles, table, names, replayed: Cell::default() }
     }
 
     /// The sentences with the names that the picture gives to nodes.
@@ -121,11 +125,12 @@ impl<'a> Phrases<'a> {
         if let Some(text) = run.text_of(send) {
             return shorten(&message_type(text), LABEL_MAX);
         }
-        let own = run.world_before(send).and_then(|mut world| {
-            world.step();
+        let world = run.world_with(send, self.replayed.take());
+        let own = world.as_ref().and_then(|world| {
             let flight = world.kernel.flights().find(|flight| flight.face.send == send)?;
             Some(world.members.label(flight.payload)?.text).filter(|text| !text.is_empty())
         });
+        self.replayed.set(world);
         let kind = || run.declaration().messages.get(usize::from(run.trace.get(send)?.sub));
         shorten(own.as_deref().or_else(|| Some(kind()?.label)).unwrap_or_default(), LABEL_MAX)
     }

@@ -8,6 +8,7 @@ use crate::world::{EventId, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// A kind of event, as its [`TraceEventKind`] and a number that tells its variants apart.
 pub(super) type Topic = (TraceEventKind, u16);
@@ -84,7 +85,9 @@ impl Repeats {
 
     /// For each topic of which an episode has left out events, a caption for the last of them that
     /// counts the others.
-    pub fn summaries(&self, phrases: &Phrases) -> Vec<Beat> {
+    pub fn summaries(mut self, phrases: &Phrases) -> Vec<Beat> {
+        // The label of a lost message takes a replay up to its send.
+        self.ended.order_by_key(|(it, _)| it.last.1.cause);
         let summary = |(Omitted { count, last: (id, event), .. }, has_gap): &(Omitted, bool)| {
             let text = phrases.with_roles(phrases.event(*id, event)?).0;
             let others = match (count - 1, has_gap) {

@@ -5,6 +5,8 @@ use crate::run::{Run, STEPS_PER_CALL, Verdict};
 use crate::world::{EventId, Limit, TraceEventKind};
 use alloc::vec::Vec;
 
+const STEPS_BETWEEN_REPORTS: u64 = 1024;
+
 /// Why [`Run::advance`] or [`Run::seek`] returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stop {
@@ -61,6 +63,9 @@ impl Run {
                 return Stop::Budget;
             }
             steps_left -= 1;
+            if steps_left.is_multiple_of(STEPS_BETWEEN_REPORTS) {
+                self.yielding.on_progress.inspect(|report| report(self.now_us, until_us));
+            }
             let first_event = self.first_event();
             let is_new = first_event > 0 && self.event_count() == self.trace.len();
             let is_spent = is_new && long_run_steps == Some(0);

@@ -19,15 +19,22 @@ impl Run {
     /// The world just before the step that produced an event. Returns `None` for an event of the
     /// initial boot, and for one that never happens.
     pub(in crate::run) fn world_before(&self, event: EventId) -> Option<World> {
+        Some(self.world_after(self.world_with(event, None)?.kernel.steps - 1))
+    }
+
+    /// The same just after that step. It goes on from `known`, a world of this run, if that is nearer
+    /// than a checkpoint. So a caller that asks for events in their order replays the run only once.
+    pub(in crate::run) fn world_with(&self, event: EventId, known: Option<World>) -> Option<World> {
         let checkpoint =
             self.checkpoints.last_with(|checkpoint| checkpoint.world.kernel.events <= event);
-        let mut world = self.world_from(checkpoint);
+        let nearer = checkpoint.map_or(0, |it| it.world.kernel.events)..=event;
+        let known = known.filter(|it| nearer.contains(&it.kernel.events));
+        let mut world = known.unwrap_or_else(|| self.world_from(checkpoint));
         if event < world.kernel.events {
             return None;
         }
         world.play_until(u64::MAX, |it| it.kernel.events > event);
-        let steps = (world.kernel.events > event).then(|| world.kernel.steps - 1)?;
-        Some(self.world_after(steps))
+        (world.kernel.events > event).then_some(world)
     }
 
     /// The world after this many steps.

@@ -7,12 +7,17 @@ use crate::world::World;
 /// Runs one step of a world, and returns false if it interrupted the step's guest programs.
 pub type StepGuard = fn(&mut dyn FnMut()) -> bool;
 
+/// Is told from time to time how much of some long work has been done, and how much there is in all.
+#[doc(hidden)]
+pub type OnProgress = fn(u64, u64);
+
 #[derive(Clone, Copy, Default)]
 pub(in crate::run) struct Yielding {
     guard: Option<StepGuard>,
     /// The most steps that one seek computes at the head of a long run.
     pub long_run_steps: Option<u64>,
     pub has_yielded: bool,
+    pub on_progress: Option<OnProgress>,
 }
 
 impl Yielding {
@@ -47,6 +52,11 @@ impl Run {
     /// so, and `seek` continues.
     pub fn yield_in_long_runs(&mut self, steps: u64) {
         self.yielding.long_run_steps = Some(steps.max(1));
+    }
+
+    /// From now on, playing forward reports the time that it has reached, and that which it plays to.
+    pub fn report_progress(&mut self, on_progress: OnProgress) {
+        self.yielding.on_progress = Some(on_progress);
     }
 
     /// Whether the latest call that moved the cursor returned early for the host's sake.

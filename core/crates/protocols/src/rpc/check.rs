@@ -31,6 +31,8 @@ impl Traced {
 struct Log {
     /// By client, then request number.
     operations: LiteMap<NodeId, Chunked<Traced>>,
+    /// How many effects it has ever written.
+    effects: usize,
     /// The counter after each effect that repeated an earlier one.
     repeats: BTreeSet<u64>,
     /// Answered operations that a crash has erased. They are reported when the server restarts.
@@ -134,6 +136,7 @@ impl Invariants {
 
     fn executed(&mut self, server: NodeId, id: RequestId, total: Total) -> Option<Finding> {
         self.examined.note(Invariant::AtMostOnce.index());
+        self.servers[server.index()].effects += 1;
         let often = match self.servers[server.index()].add_effect(id, total) {
             1 => return None,
             2 => "twice".into(),
@@ -242,6 +245,9 @@ impl Checker<Node> for Invariants {
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         let clients = &self.client_names;
         let Some(log) = self.servers.get_mut(node.index()) else { return };
+        if records.iter().filter(|it| matches!(it, Record::Effect { .. })).count() == log.effects {
+            return; // None has been lost.
+        }
         let mut writers = Vec::new();
         for (&client, operations) in log.operations.iter() {
             let written = (0..).zip(operations.iter()).filter(|(_, it)| it.has_written);

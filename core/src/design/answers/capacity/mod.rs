@@ -26,7 +26,8 @@ use alloc::vec::Vec;
 use search::Search;
 use steady::Steadiness;
 
-const STAGE_SHIFT: u32 = 20;
+/// What each stage adds to a run's ID.
+const STAGE: RunId = 1 << 20;
 /// The run at the design's own load and with its own stock, which is the only one that can oversell.
 const OWN_STOCK: RunId = 0;
 
@@ -172,7 +173,7 @@ impl Capacity {
     fn settle<'a>(&self, level: u32, results: &'a Results) -> Result<Settled<'a>, RunId> {
         let mut last = Err(level);
         for (stage, warm_up_us) in (0..).zip(self.warm_ups(level)) {
-            let run = stage << STAGE_SHIFT | level;
+            let run = stage * STAGE + level;
             let seen = results.get(&run).ok_or(run)?;
             let unsettled = self.steadiness.unsettled(seen, warm_up_us, passes(seen));
             let is_last = unsettled.is_none() || seen.cut_short.is_some();
@@ -327,12 +328,22 @@ impl Question for Capacity {
     fn runs(&self, results: &Results) -> Vec<RunId> {
         let levels =
             self.search.ahead(|level| self.settle(level, results).ok().map(|it| passes(it.seen)));
+        // A level probably needs as many stages as the others have. Spare threads play those before
+        // any level that the search may never reach.
+        let settled = self.follow(results).1;
+        let likely = settled.values().map(|it| it.run / STAGE).min().unwrap_or(0);
+        let stages = |first: RunId| {
+            let (stage, level) = (first / STAGE, first % STAGE);
+            let last = self.warm_ups(level).count() as RunId - 1;
+            (stage..=likely.clamp(stage, last)).map(move |stage| stage * STAGE + level)
+        };
         let missing = levels.into_iter().filter_map(|level| self.settle(level, results).err());
+        let missing = missing.flat_map(stages);
         self.restocked.edits.first().map(|_| OWN_STOCK).into_iter().chain(missing).collect()
     }
 
     fn job(&self, run: RunId, _: &Results) -> Option<Job> {
-        let (stage, level) = (run >> STAGE_SHIFT, run % (1 << STAGE_SHIFT));
+        let (stage, level) = (run / STAGE, run % STAGE);
         let level = if run == OWN_STOCK { self.search.start } else { level };
         let (mut draft, warm_up_us) =
             (self.steady.clone(), self.warm_ups(level).nth(stage as usize)?);
