@@ -1,5 +1,8 @@
 //! Runs one scenario under several protocols, with the same seeds, network, faults and clients, and
 //! reports what each costs. It does not rank them.
+//!
+//! The faults of a `chaos` line depend on the protocol. If they would differ under another, the
+//! line is replaced with one line per fault, so that both protocols face the same ones.
 
 use super::check_counts::is_about_a_check;
 use crate::declare::Family;

@@ -3,6 +3,11 @@
 //! The shrinker has an ask-and-tell interface: it hands out candidates, and the caller runs them
 //! and reports the results. So threads, web workers or a page's time slices can drive it, and the
 //! result is the same. It is deterministic, and stops after a fixed number of candidates.
+//!
+//! It begins with large cuts, such as a `chaos` line, a node or a stretch of time. It then writes
+//! out the remaining random faults, removes lines one by one, and rounds the times. The result
+//! depends on the order of removal, so a large one is tried again in other orders. A candidate is
+//! rejected if it first violates a check that the original run did not.
 
 mod passes;
 mod reductions;

@@ -1,5 +1,6 @@
 //! A violation, and what its checker knows about it. Figures, hints and explanations are made from
-//! this data, and never from the violation's sentence.
+//! this data. The violation's sentence is only searched for times, such as "at 1.231 s", and for
+//! the names of nodes, whose events become steps.
 
 use crate::process::{NodeId, RequestId};
 use crate::trace::{EventId, TraceEvent, TraceEventKind};
@@ -209,6 +210,9 @@ impl Citation {
 }
 
 /// A [`Violation`] with its [`Evidence`]. It dereferences to the violation.
+///
+/// If the sentence names a client, get the name from `Kernel::name_of`, or inside a process from
+/// `Context::client_names`. A scenario chooses the names, so its only client may be `c7`.
 ///
 /// ```
 /// # use happens_before_sim as happens_before;

@@ -1,5 +1,14 @@
 //! Chooses the goals that a question judges. A scenario's expectations may also tell the story of
 //! one run, as `expect errors > 100 at 12s` does, and those are no requirements.
+//!
+//! | Line | Find a failure | Capacity | Compare |
+//! |---|---|---|---|
+//! | A limit that any run should meet, or a data check | Judged | Judged | Judged |
+//! | One that a perfect system would fail | Left out | Left out | Left out |
+//! | A period before the first fault or change | Whole run | Whole run | Whole run |
+//! | Any other time or period | Left out | Left out | Only the first design's |
+//! | One that depends on the amount of load | Judged | Left out | Judged |
+//! | `expect violated CHECK` | As `expect CHECK` | Left out | As `expect CHECK` |
 
 use super::report::listing;
 use super::source::{Line, Role, Source};

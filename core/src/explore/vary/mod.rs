@@ -1,11 +1,15 @@
 //! Varied runs: each has a network, disks and a pattern of faults of its own, and its faults react to
 //! what the nodes do. The harness, `maelstrom test` and the Raft lab share this module, and it is not a
-//! stable interface. `docs/reference/how-the-search-finds-bugs.md` describes it for users.
+//! stable interface. `docs/reference/searching-and-shrinking.md` describes it for users.
 //!
 //! A [`Variation`] watches a run, and adds ordinary `at` lines just before they are due. The past does
 //! not depend on the future, so the scenario with those lines gives the same run without it.
 //!
 //! Changing the number or the order of the draws here changes every varied run.
+//!
+//! Faults that begin at once and never let up find the bugs of elections, but a store may then
+//! acknowledge no write at all. A warm run therefore draws the same conditions and rules, but
+//! leaves the first 4% to 20% of the time for faults free of them.
 
 mod conditions;
 mod late_copies;

@@ -1,4 +1,7 @@
 //! What a test allows its varied runs to do.
+//!
+//! The rules aim operations at the moments of faults, and could add several times as many as the
+//! test asked for. A correct system might then miss its deadline, so a paced run limits them.
 
 use super::conditions::CONDITIONS;
 use super::rules::RULES_MAX;

@@ -1,5 +1,8 @@
 //! The plain presentation of lessons and blocks: the author's names, and only the parts that the
 //! story uses. It has no code for any one protocol.
+//!
+//! Where there is too little room, the parts that a `# point:` names and the figure's key are the
+//! last to be left out.
 
 use crate::declare::Family;
 use crate::diagram::figure::{Element, ElementKind, PartName};

@@ -1,5 +1,8 @@
 //! What a partition costs each of its sides, in the terms of the CAP theorem. It judges the
 //! reads and writes of keys in the clients' history, and the values that the replicas store.
+//!
+//! A write is not lost if another `put` or `cas` could have overwritten it: a later one on the same
+//! side, or one on any side that was still pending when the partition ended.
 
 use super::writes::{Write, Writes};
 use crate::declare::Family;

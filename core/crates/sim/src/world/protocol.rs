@@ -269,7 +269,7 @@ pub trait Protocol: 'static {
 
     /// Like [`judgement`](Self::judgement), but called once, after the run's last step. It may
     /// examine the whole history, including operations that never ended. A scenario without an
-    /// `end` line gets this call after 10 s.
+    /// `end` line gets this call after 10 s, or later if a line needs time to settle.
     ///
     /// # Errors
     /// A violation of this check, which is recorded at the end's time. It must be one that no
@@ -287,6 +287,7 @@ pub trait Protocol: 'static {
     ///
     /// Return [`Remains::Intact`] for a check that only judges events as they happen. By default no
     /// check is judged after such a fault, unless the fault model includes it.
+    /// [`WorldView::recovered`] gives the process that would start from a node's disk.
     fn examine_loss(view: &WorldView<'_, Self>, check: u8) -> Remains
     where
         Self: Sized,
@@ -342,6 +343,10 @@ pub trait Protocol: 'static {
     /// Derive the reasons from the true state of the nodes, and never guess. Return none if the
     /// awaited thing has happened, or if the protocol has no leaders. The default says what became
     /// of the client's messages.
+    ///
+    /// The view says what blocks a link (`why_unreachable`), where messages are (`locate`), when
+    /// timers fire (`due_in`), what is on disk (`durable`), and why the peers in an `Exchange` have
+    /// not replied (`why_no_replies`).
     fn why_not(view: &WorldView<'_, Self>, question: Question) -> Vec<Reason>
     where
         Self: Sized,

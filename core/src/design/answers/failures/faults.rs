@@ -1,4 +1,7 @@
 //! Lists a design's single faults, and decides when they begin and end.
+//!
+//! A fault must outlast the design's reaction: the longest time that a health check or a failover
+//! needs to notice it, plus the users' timeouts for all their attempts, plus a margin.
 
 use crate::design::answers::SECOND_US;
 use crate::design::answers::source::{Source, load_setting, request_rate};

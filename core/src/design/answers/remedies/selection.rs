@@ -1,5 +1,9 @@
 //! Ranks the remedies by their runs with the scenario's own seed, and confirms those that are shown
 //! with further seeds. One that fails there gives its place to the next.
+//!
+//! Cures that cost nothing come first, then those that need more or larger machines, then those
+//! that shed load, break another goal or give up a function, and last the changes that only help.
+//! Within each group, the change that does least harm comes first.
 
 use super::Candidate;
 use super::outcome::{self, Runs};

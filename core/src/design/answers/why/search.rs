@@ -10,6 +10,9 @@
 //!
 //! An experiment is no cure if it makes more requests fail, and a setting is none if it breaks another
 //! goal, or if the problem comes back when the experiment is played on.
+//!
+//! If undoing a fault or a change cures the problem, neither the load nor a setting that only
+//! relieves it is blamed. Nor is the number of machines or workers, if a part has become slower.
 
 use super::problem::Problem;
 use super::suspects::{Round, Suspect};

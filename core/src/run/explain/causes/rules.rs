@@ -1,6 +1,11 @@
 //! The rules that choose the steps of a failure. The first rule to choose an event gives it its words.
 //!
 //! A rule stays only if a score falls without it, which `cli/tests/steps` measures.
+//!
+//! A check of the clients' history cites the smallest part of the history that still fails, and the
+//! writes whose values it saw. The steps end with the last event that contributed to the violation,
+//! even if the check noticed it much later. With fewer than two steps, none is numbered, and the
+//! sequence view opens on the failure's causal past.
 
 use super::choice::{Chooser, Step};
 use super::faults::{Fault, Need};

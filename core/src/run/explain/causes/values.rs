@@ -1,5 +1,8 @@
 //! Follows a value between the servers, when a read lacks it or has it twice. The message that carries
 //! it is often sent by a timer, so it does not follow from the request.
+//!
+//! For a missing value, the step is the first message with it to reach the node that was read, or
+//! else the first that was lost. If the messages are JSON, it also says when none had the value.
 
 use super::Failure;
 use super::messages::Operations;

@@ -1,4 +1,6 @@
 //! A log of the latest things that were done with keys, from which a data error's history is told.
+//!
+//! It keeps about 131,000 entries, so a very old cause can be missing from a history.
 
 use super::Case;
 use crate::kit::{NodeId, Rc, Vec};

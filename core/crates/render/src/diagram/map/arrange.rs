@@ -1,5 +1,8 @@
 //! The last step of the layout: moves cards to the positions that the design's author has given
 //! them, and reroutes the calls whose layered routes no longer work.
+//!
+//! Cards never overlap. One without a position of its own gives way, or else the one that is
+//! declared later. A region's border can still cover a card that was put between its own.
 
 use super::plan::Plan;
 use super::route::Router;
