@@ -5,6 +5,15 @@
 //! sent a message that has arrived. That is sound only if a program reports each change before it sends
 //! what follows from it. A breach that a missing report could explain is a doubt, and the run does not
 //! pass. If the reports are seen to come late, these rules are not judged by them at all.
+//!
+//! A node cannot have voted for a winner if the winner has had no message from it in that term, if
+//! it was a candidate in that term itself, or if its log was more up to date. An entry of an
+//! earlier term may be committed by counting copies only if every node has it, because nothing can
+//! overwrite it then.
+//!
+//! Reports count as late if a node answers a leader before it has reported that leader's term, if a
+//! follower reports a higher term or new entries from a timer, or if the first leader reports its
+//! victory from a timer.
 
 use super::declare::check;
 use super::hints::{Diagnosis, Rule, list};

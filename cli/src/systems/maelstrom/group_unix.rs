@@ -3,6 +3,9 @@
 //! Each node leads a process group, which is killed when the node is dropped. SIGINT and SIGTERM
 //! kill all groups before they end the command. If the command dies in any other way, a watchdog
 //! process sees its input close and kills them.
+//!
+//! A process that has left its group is found only on Linux, where the command adopts orphans, and
+//! only if the command ends by itself or by one of those two signals.
 
 use crate::shared::status::Status;
 use rustix::process::{Pid, Signal, WaitOptions, kill_process, kill_process_group, waitpid};

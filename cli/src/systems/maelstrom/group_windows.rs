@@ -1,5 +1,7 @@
 //! A node's processes on Windows. They are in a job, which the system kills when its handle is
 //! closed, however the command ends.
+//!
+//! A process that a node starts in the instant before it joins its job escapes.
 
 use std::io::{self, PipeReader};
 use std::os::windows::io::AsRawHandle;

@@ -1,6 +1,6 @@
 //! `maelstrom test`: runs a user's program under Maelstrom's workloads, as real processes or, if it
 //! is a WASI module or plain JavaScript, in virtual time. See
-//! `docs/reference/test-a-program-with-maelstroms-command-line.md`.
+//! `docs/reference/bring-your-own-node.md`.
 #![expect(clippy::disallowed_types, reason = "real processes run by the wall clock")]
 
 mod driver;
