@@ -1,5 +1,8 @@
 //! The lines of a recording, as `docs/reference/recordings.md` describes them. In a change, a
 //! missing field keeps its previous value.
+//!
+//! The cause of a `step` or `slew` event is the `line` event of the scenario's line, or the event
+//! that a process was handling when it adjusted its own clock.
 
 use super::diagram::Json;
 use super::measured::{Series, Totals};

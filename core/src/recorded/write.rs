@@ -1,5 +1,8 @@
 //! Records a run: plays it from the start, and writes each event with its changes to the picture.
 //! Only the run's cursor changes.
+//!
+//! Two details of a live run are left out: the faded cells of log entries that a node has lost, and
+//! all but the first of the times at which the adversary postpones one message.
 
 use super::abridged::Abridged;
 use super::change::initial_stage;

@@ -1,6 +1,14 @@
 //! Interprets the operations of a history and dispatches them to a checker. This file defines the
 //! models and their functions, and each kind of check has its own file. The algorithms are in the
 //! consistency crate.
+//!
+//! Time and memory grow in proportion to the file, apart from sorting, with these exceptions:
+//!
+//! - A search is exponential in the number of writes whose order is open, up to its budget.
+//! - For a history that is not linearizable, the weaker models cost operations times processes, and
+//!   sequential consistency needs a search as well.
+//! - A key of which one appended string is a prefix of another costs the square of its length.
+//! - The tally of a counter may have to work out every possible sum.
 
 mod calls;
 mod consistency;

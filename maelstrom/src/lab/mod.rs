@@ -3,6 +3,18 @@
 //!
 //! Its nodes and clients are those of the protocol `maelstrom`. A director replaces the random
 //! workload: it plays scripts of faults and requests, and knows nothing about the nodes' own messages.
+//!
+//! Even with reports, the lab can miss these bugs:
+//!
+//! - A node stores its vote only if the request for it also raised its term.
+//! - A node forgets its vote when it receives a heartbeat of the same term.
+//! - A candidate becomes leader before its new term has been synced.
+//! - A follower applies the same entries twice.
+//! - A leader counts its own unsynced copy of an entry, but only after a truncation. The lab cannot
+//!   tell which record holds which entry, so it sees this only if that leader then loses power.
+//!
+//! The rule of figure 8 never matters for a leader that appends a no-op and sends all missing
+//! entries in one message: a follower that acknowledges an old entry acknowledges the no-op too.
 
 mod acknowledgements;
 mod coverage;

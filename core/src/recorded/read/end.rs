@@ -96,7 +96,8 @@ fn verdict<V: Value>(value: &V) -> Read<Verdict> {
         [(Holds, "Holds"), (Violated, "Violated"), (Unknown, "Unknown"), (NotDue, "Pending")];
     let is = |name: &str| value.field(name).and_then(|field| field.truth()).unwrap_or(false);
     let (formal, detail) = (text_or_empty(value, "formal"), text_or_empty(value, "detail"));
-    // The format has four outcomes, and tells the other cases apart by the detail.
+    // The format has four outcomes, and tells the other cases apart by the detail. Up to 0.2.4, a
+    // check that was not judged was written as `Holds`.
     let stored = keyword(value, "outcome", &OUTCOMES)?;
     let status = match stored {
         Holds | NotDue if detail.starts_with("not judged: ") => NotJudged,
