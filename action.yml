@@ -36,14 +36,15 @@ runs:
       shell: bash
       working-directory: ${{ github.action_path }}
       run: |
-        files="$(find core histories harness maelstrom sandbox cli -type f | sort)"
-        sources="$(cat Cargo.lock rust-toolchain.toml package-lock.json scripts/build/quickjs.mjs $files | git hash-object --stdin)"
+        # There are too many files for one command line on Windows.
+        sources="$(find Cargo.lock rust-toolchain.toml package-lock.json scripts/build/quickjs.mjs \
+          core histories harness maelstrom sandbox cli -type f -print0 | sort -z | xargs -0 cat | git hash-object --stdin)"
         echo "hash=$sources" >> "$GITHUB_OUTPUT"
         # A command that was built without Node has no JavaScript engine, and is cached apart.
         echo "node=$(node --version 2> /dev/null | cut -d. -f1)" >> "$GITHUB_OUTPUT"
     - id: cache
       if: steps.release.outputs.found != 'true'
-      uses: actions/cache@v6
+      uses: actions/cache/restore@v6
       with:
         path: ${{ runner.temp }}/happens-before
         key: happens-before-${{ runner.os }}-${{ runner.arch }}-${{ steps.sources.outputs.node }}-${{ steps.sources.outputs.hash }}
@@ -58,6 +59,12 @@ runs:
           echo "::warning::Scenarios with JavaScript nodes cannot be judged, because this runner lacks Node 20 or later. Run actions/setup-node first."
         fi
         cargo install --force --locked --profile quick --path cli --root "$RUNNER_TEMP/happens-before"
+    # Save it now, because actions/cache would not save it in a job that fails.
+    - if: steps.release.outputs.found != 'true' && steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v6
+      with:
+        path: ${{ runner.temp }}/happens-before
+        key: ${{ steps.cache.outputs.cache-primary-key }}
     # The problem matcher turns each error into an annotation on its line.
     - shell: bash
       env:

@@ -86,6 +86,7 @@ async function checkRelease() {
   const [download, ...compile] = action.runs.steps;
   const test = compile.pop();
   for (const step of compile) assert.match(step.if, /^steps\.release\.outputs\.found != 'true'/);
+  assert.match(compile.at(-1).uses, /^actions\/cache\/save@/, "a failed test keeps the build");
   const server = spawn(process.execPath, ["--eval", SERVER, join(place, "site")], { cwd: ROOT });
   try {
     const [port] = await once(server.stdout, "data", { signal: AbortSignal.timeout(60_000) });

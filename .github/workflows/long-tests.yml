@@ -1,5 +1,5 @@
-# All tests, every night, with new seeds. Each part is a job of its own, and prints the command that
-# repeats it.
+# The lint and the long tests, every night. weekly-tests.yml has the parts that guard only packaging
+# and optional builds.
 name: Long tests
 on:
   schedule:
@@ -40,23 +40,8 @@ jobs:
           - package browser firefox
           - webkit
           - sweeps fuzzers
-          - jit
-          - peers
           - libraries
           - docs
-          - installs
-          - outside-crates selection
-    runs-on: ubuntu-latest
-    timeout-minutes: 360
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 26
-      # `selection` tests how the engines are built.
-      - if: ${{ !contains(matrix.parts, 'selection') }}
-        uses: ./.github/actions/engines
-      # The set-up installs a browser only as root.
-      - if: matrix.parts == 'webkit'
-        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
-      - run: npm run test:all -- ${{ matrix.parts }} --new-seeds
+    uses: ./.github/workflows/parts.yml
+    with:
+      parts: ${{ matrix.parts }}

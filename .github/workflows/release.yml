@@ -1,5 +1,6 @@
 # A tag such as v1.2.3 builds the command for each platform and the npm, Python and Rust packages,
-# and attaches them to a GitHub release. Nothing is published to a registry.
+# and attaches them to a GitHub release once the weekly tests have passed on that commit. Nothing is
+# published to a registry.
 name: Release
 on:
   push:
@@ -18,9 +19,15 @@ jobs:
       contents: read
       pages: read
 
-  packages:
+  # These wait for `command`, so that a wrong tag does not start hours of tests.
+  tests:
     needs: command
+    uses: ./.github/workflows/weekly-tests.yml
+
+  packages:
+    needs: [command, tests]
     runs-on: ubuntu-latest
+    timeout-minutes: 90
     permissions:
       contents: write
       pages: read

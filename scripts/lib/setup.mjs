@@ -95,11 +95,14 @@ export const packagesOf = (name, folder, sample) => ({
   },
 });
 
-/** Installs packages of Debian's. @param {string} what @param {...string} names */
+/**
+ * Installs packages of Debian's. A name may list alternatives, as in `new | old`.
+ * @param {string} what @param {...string} names
+ */
 function debian(what, ...names) {
   console.log(`${what}; installing Debian's package`);
   run("apt-get", ["update"]);
-  run("apt-get", ["install", "--yes", "--no-install-recommends", ...names], {
+  run("apt-get", ["satisfy", "--yes", "--no-install-recommends", ...names], {
     DEBIAN_FRONTEND: "noninteractive",
   });
 }
@@ -144,7 +147,7 @@ const otherBrowser = (name, find, debianPackages, otherwise) => ({
     const found = find();
     if (!found) {
       throw new Failure(
-        `These tests need ${name}. On Debian: sudo apt-get install ${debianPackages.join(" ")}\n${otherwise}`,
+        `These tests need ${name}. On Debian: sudo apt-get satisfy "${debianPackages.join(", ")}"\n${otherwise}`,
       );
     }
     console.log(`${name}: ${found}`);
@@ -169,6 +172,7 @@ export const FIREFOX_SETUP = otherBrowser(
 export const WEBKIT_SETUP = otherBrowser(
   "WebKit",
   findWebKit,
-  ["webkit2gtk-driver", "xvfb"],
+  // Ubuntu 26.04 has only the first name, and Debian 12 only the second.
+  ["webkitgtk-webdriver | webkit2gtk-driver", "xvfb"],
   "On another Linux, put WebKitWebDriver and Xvfb on the PATH. Other systems cannot run this part.",
 );

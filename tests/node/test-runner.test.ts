@@ -39,11 +39,19 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test("the jobs of long-tests.yml run the lint and each part", () => {
-  const workflow = readFileSync(".github/workflows/long-tests.yml", "utf8");
-  const jobs = [...workflow.matchAll(/^ {10}- ([a-z -]+)$/gm)];
+const workflowOf = (name: string) => readFileSync(`.github/workflows/${name}.yml`, "utf8");
+
+test("the nightly and weekly jobs run the lint, and each part once", () => {
+  const [nightly, weekly] = [workflowOf("long-tests"), workflowOf("weekly-tests")];
+  const jobs = [...`${nightly}${weekly}`.matchAll(/^ {10}- ([a-z -]+)$/gm)];
   expect(jobs.flatMap(([, job = ""]) => job.split(" ")).toSorted()).toEqual(namesOf(PARTS));
-  expect(workflow).toContain("- run: npm run lint\n");
+  expect(nightly).toContain("- run: npm run lint\n");
+});
+
+test("a release waits for the weekly parts", () => {
+  const release = workflowOf("release");
+  expect(release).toMatch(/^ {2}tests:\n.*\n +uses: \S+\/weekly-tests\.yml$/m);
+  expect(release).toContain("  packages:\n    needs: [command, tests]\n");
 });
 
 test("every push runs the lint, and each check once", () => {
@@ -51,7 +59,7 @@ test("every push runs the lint, and each check once", () => {
   const script = readFileSync(".ci/run", "utf8").match(/^npm .*(?= \|\|)/gm);
   expect(script).toEqual(["npm run lint", "npm test", "npm run test:ci"]);
 
-  const workflow = readFileSync(".github/workflows/test.yml", "utf8");
+  const workflow = workflowOf("test");
   const jobs = [...workflow.matchAll(/run: npm run test:ci -- (.*)$/gm)];
   expect(jobs.flatMap(([, job = ""]) => job.split(" ")).toSorted()).toEqual(namesOf(CI_PARTS));
   expect(workflow).toContain("- run: npm run lint\n");
