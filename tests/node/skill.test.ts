@@ -44,6 +44,17 @@ test.each([
   expect(readFileSync("docs/guides/test-a-tokio-service.md", "utf8")).toContain(sample);
 });
 
+test.each([
+  ["rust", "examples/tokio/shop/tests/faults/main.rs"],
+  ["text", "docs/guides/test-a-tokio-service.md"],
+])("the README's %s sample is from %s", (language, file) => {
+  const fence = new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``);
+  const [, sample = "missing"] = fence.exec(readFileSync("README.md", "utf8")) ?? [];
+  const source = readFileSync(file, "utf8");
+  // A line that begins with "…" or "// …" stands for lines that are left out.
+  for (const piece of sample.split(/^ *(?:\/\/ )?….*\n/m)) expect(source).toContain(piece);
+});
+
 test.each(COMMANDS)("happens-before $words", ({ words, exitCode }) => {
   expectExitCode(words, exitCode);
 });
