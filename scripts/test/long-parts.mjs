@@ -1,4 +1,6 @@
 // The parts that `npm run test:all` adds. docs/contributing/what-is-tested.md describes them.
+// Tools that only one or two parts need are not in the ordinary install. Those parts install them from
+// a lock file of their own, in tests/other-browsers/, tests/package/ or docs/.vitepress/.
 import { CARGO_ENV } from "../../tests/libraries/cargo.mjs";
 import { LISTS } from "../../tests/libraries/lists.mjs";
 import { plant } from "../../tests/libraries/plant.mjs";

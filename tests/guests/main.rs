@@ -2,6 +2,9 @@
 //!
 //! For 10,000 runs each:
 //! `HAPPENS_BEFORE_SEEDS=0..1000 cargo test -p happens-before-guests -- --nocapture`
+//!
+//! They must agree on what they apply, elect one leader per term, stay linearizable, keep
+//! acknowledged writes and never panic.
 
 mod omni;
 mod tikv;

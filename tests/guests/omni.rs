@@ -1,6 +1,11 @@
 //! Hosts `omnipaxos` 0.2.4. The library writes inside its handlers, and assumes that a write is
 //! durable when the call returns. The host therefore emulates a synchronous disk: after a write,
 //! the process handles no input and sends no message until the write has been synced.
+//!
+//! The library is designed for sessions such as TCP's, so it runs on the harness's connections.
+//! Without them, a restart and one slow link can break its debug assertion that a log sync never
+//! overwrites decided entries. In about 3% of its runs the search for a linearization exceeds its
+//! budget, and that check is unknown.
 
 use super::{Applied, Guest, TICK};
 use happens_before_test::clients::{self, Request};

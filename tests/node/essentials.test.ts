@@ -1,4 +1,21 @@
 // The first route is one story: every step is a figure and a short text in the bank's own words.
+// Each lesson opens with what would go wrong for a customer, and its cure leads to the next problem:
+//
+// 1. Your payment gets no reply, and a retry charges you twice.
+// 2. An idempotency key makes the retry safe, as long as the bank's server is up.
+// 3. A spare server in Riga listens for Oslo's heartbeats, and can only suspect a crash.
+// 4. Timeouts and statements rely on Oslo's clock, which can jump back.
+// 5. Two cities' clocks disagree about a transfer, so the servers count events instead.
+// 6. A power cut erases Oslo's memory, so a deposit is logged before it is confirmed.
+// 7. A disk can be lost, so Riga keeps a copy, and a failover keeps only what Riga has.
+// 8. Waiting for every copy blocks, so the bank waits for any two of three.
+// 9. A partition leaves Riga to choose between no answer and a wrong one.
+// 10. Five servers elect one leader, so that two cities cannot both pay out.
+// 11. The leader confirms a deposit once a majority has it in the ledger.
+// 12. A nightly job outlives its lease, and storage stops it by its token.
+//
+// Oslo is the first server, followed by Riga, Bern, Lyon and Cork. The clients are your phone and a cash
+// machine. A step that is about a second subject stays in its lesson, and the route skips it.
 import { expect, test } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { loadEngine } from "../../scripts/lib/engine.mjs";

@@ -1,4 +1,8 @@
 // Drives the system's WebKitGTK, which has Safari's engine, by WebDriver on a virtual display.
+//
+// In WebKitGTK 2.50 on x86-64, the engine can stop with "Out of bounds memory access" while it lays out
+// a figure. This is rare, its cause is not known, and the page recovers from it. The tests leave
+// WebKit's compilers on, because users run with them.
 import { spawn } from "node:child_process";
 import { text } from "node:stream/consumers";
 import { Builder } from "selenium-webdriver";

@@ -2,6 +2,13 @@
 //! Bugs that are too rare to find in a minute have scripted scenarios in the catalogue instead. To
 //! search more seeds:
 //! `cargo run --release -p happens-before-cli -- sweep --seeds 0..20000 --bug NAME --first`
+//!
+//! The rare bugs are Raft's `count-old-acks` and some of its read and lease bugs, and Multi-Paxos's
+//! `count-old-accepts` and its lease bugs. `promises.rs` lists those of primary-backup.
+//!
+//! Our Raft cannot have bugs that need a membership change to be appended but not yet applied,
+//! because a configuration takes effect as soon as it is in the log. Nor can it have those of an
+//! incrementally updated quorum index, because it computes the commit index from all match indexes.
 
 use crate::sweep::reports;
 use happens_before::explore::Report;

@@ -206,6 +206,9 @@ pub struct Host {
 impl Host {
     /// Completes when the node is asked to stop. Pass it where your program takes its shutdown signal.
     ///
+    /// `tokio::signal` never fires, because tokio keeps one set of listeners for the whole process, so a
+    /// signal would reach every node of every run.
+    ///
     /// The program then has two seconds to return from its entry point, and is killed after that. One that
     /// holds no such future ends at once.
     pub fn stopping(&self) -> impl Future<Output = ()> + Send + Sync + use<> {

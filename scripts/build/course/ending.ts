@@ -1,4 +1,6 @@
 // Reads the sections that end a lesson, after its last step.
+// A takeaway's second paragraph is set in lighter type, so the rule can lead and its conditions follow.
+// A challenge hides its takeaway until the reader has solved it or skipped to its end.
 
 import type { Ending } from "../../../web/site/course/model.js";
 import type { Section } from "./source.js";

@@ -1,4 +1,7 @@
 // Reads one lesson or challenge.
+//
+// The opening may have a moment, and a phone then shows it beside that instant of the first step.
+// Paragraphs after a step's scenario are its closing text, and have no moments.
 
 import { timeOf } from "../../../web/player/scenario/hints.js";
 import { labStageOf } from "../../../web/player/scenario/tasks.js";

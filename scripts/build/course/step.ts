@@ -1,5 +1,10 @@
 // Reads one step of a lesson: its passages, and its scenario as the player gets it, with the included
 // files and the starter code, and with the tasks apart from the text.
+//
+// A step opens paused at its first passage's moment. A task with choices stays at the last passage's
+// moment, and any other rewinds the run, unless it has `# start:`. A step with only a figure plays up to
+// its first passage, or else to its first task's `# start:`. If any task takes more than watching, the
+// scenario's buttons are dropped, because their lines may spell out the solution.
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";

@@ -1,5 +1,13 @@
 // A seeded random walk that uses the page as people do: it waits, clicks again without moving, types,
 // goes back, reloads and rotates. A seed fixes the choices, but not the instants at which they fall.
+// So a failure, which lists the last steps, may take several tries to repeat. The walk fails if:
+// - an answer would cover less of the run than the screen shows, or a goal has no verdict so far;
+// - a button is stale after an edit, does nothing, or has a label that does not fit on one line;
+// - leaving and returning changes the typed code, the scenario, the digest, the caption or the guide;
+// - anything that was done or typed disappears, or Continue leads to another step;
+// - the picture is too low, a menu is outside the window, an accused node is out of view, or a node
+//   moves or leaves its ring during an election;
+// - an edit of a design computes more than 250,000 events in one task of the browser.
 import type { Page } from "@playwright/test";
 import { dice, FIRST_SEED } from "../../random.js";
 import { openPage } from "../player.js";

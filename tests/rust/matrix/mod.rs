@@ -1,8 +1,18 @@
 //! The fault matrix: the verdicts of every protocol under every fault, compared with an audit that
-//! shares no code with the checkers. docs/contributing/what-is-tested.md describes it.
+//! shares no code with the checkers.
 //!
 //! Each case is played twice. The first run ends with its faults still in force. The second has the
 //! same past, and goes on to repair everything and read everything back.
+//!
+//! | If the audit finds | Then |
+//! |---|---|
+//! | Data lost or out of balance | The check that denies this must not hold, neither before the repair nor after the reads. A check that is only about past events may hold before |
+//! | Data that was refused, never asked for, or is there twice | The same, after the reads. If no check denies this, some other must be violated |
+//! | Only damaged records | No check of stored data may hold |
+//! | Any harm within the fault model, with safe settings | The test fails, because the audit or the protocol is wrong. So it does if a promised check of stored data is violated there without harm |
+//!
+//! A run must also name exactly the lines that leave the fault model. Protocols to which clients
+//! entrust no data have no audit. A push plays one case in 40, and `--nocapture` prints the counts.
 
 mod audits;
 mod cases;
