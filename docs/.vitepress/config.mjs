@@ -49,12 +49,6 @@ const REFERENCE = [
       item("Comparing protocols", "/reference/comparing-protocols"),
     ],
   },
-  folded("The playground", [
-    item("Explanations", "/reference/explanations"),
-    item("Systems under load", "/reference/systems-under-load"),
-    item("Offline use", "/reference/offline-use-and-updates"),
-    item("Assignments and grading", "/reference/assignments-and-grading"),
-  ]),
   folded("Designs", [
     item("The design language", "/reference/design-language"),
     item("The design editor", "/reference/design-editor"),
@@ -70,9 +64,6 @@ const REFERENCE = [
   ]),
   folded("Programs", [
     item("Bring your own node", "/reference/bring-your-own-node"),
-    item("Maelstrom's command line", "/reference/test-a-program-with-maelstroms-command-line"),
-    item("The search for bugs", "/reference/how-the-search-finds-bugs"),
-    item("Bugs in published libraries", "/reference/bugs-in-published-libraries"),
     item("JavaScript nodes", "/reference/javascript-nodes"),
     item("WASI nodes", "/reference/wasi-nodes"),
     item("The Raft lab", "/reference/raft-lab"),
@@ -81,6 +72,7 @@ const REFERENCE = [
     item("Checking histories", "/reference/checking-histories"),
     item("Logs with vector clocks", "/reference/logs-with-vector-clocks"),
   ]),
+  item("Assignments and grading", "/reference/assignments-and-grading"),
   item("Rust libraries", "/reference/rust-libraries"),
 ];
 

@@ -1,4 +1,4 @@
-//! Tests of published libraries at their current releases. `docs/reference/bugs-in-published-libraries.md`
+//! Tests of published libraries at their current releases. `bench/FOUND-BUGS.md`
 //! lists what they have found.
 
 #![allow(clippy::disallowed_types, reason = "some libraries take their time as an `Instant`")]

@@ -1,4 +1,4 @@
-//! Tests of two published libraries with many dependencies. `docs/reference/bugs-in-published-libraries.md`
+//! Tests of two published libraries with many dependencies. `bench/FOUND-BUGS.md`
 //! lists what they have found.
 
 #![allow(clippy::disallowed_types, reason = "iroh-gossip takes its time as an `Instant`")]

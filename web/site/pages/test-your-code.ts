@@ -43,7 +43,7 @@ function template(): TemplateResult {
         `cargo install --locked --profile quick ${source("cli")}${REPOSITORY ? " happens-before-cli" : ""}`,
         "happens-before maelstrom test -w broadcast --bin ./my-node",
       )}
-      ${manualTemplate("docs/reference/test-a-program-with-maelstroms-command-line.md")}
+      ${manualTemplate("docs/reference/bring-your-own-node.md")}
     </section>`;
 }
 
