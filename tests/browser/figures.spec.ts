@@ -102,6 +102,8 @@ test("a figure that cannot fit scrolls, and the keyboard brings a node into view
 test("a node's whole box is its target, and its focus ring @long", async ({ page }) => {
   await openFigure(page);
   const body = await boxOf(node(page, "b1").locator(".body rect").first());
+  await page.keyboard.press("Tab");
+  await node(page, "b1").focus();
   const ring = await boxOf(node(page, "b1").locator(".focus"));
   expect(ring.width - body.width).toBeCloseTo(8, -1);
   expect(ring.height - body.height).toBeCloseTo(8, -1);

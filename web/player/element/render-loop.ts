@@ -27,6 +27,8 @@ const BUSY_MS = 3;
 const REFRESH_SHARE = 0.15;
 /** A figure draws its own messages, so it is fetched in every frame unless that is very slow. */
 const FIGURE_REFRESH_SHARE = 0.6;
+/** Any change makes the browser paint the whole figure again, which with more nodes takes longer still. */
+const FIGURE_NODES_MAX = 200;
 /** Text is read after this long even if every frame is busy. */
 const READ_OVERDUE_MS = 250;
 
@@ -69,8 +71,9 @@ export class RenderLoop {
     // In a large cluster, fetching the changes and drawing them take a frame each.
     const { stage } = this.#deps.drawings;
     const late = stage?.catchUp() ?? false;
-    const isFigure = stage?.picture !== undefined && hasFigure(stage.picture);
-    const refreshing = isFigure ? this.#refreshingFigure : this.#refreshing;
+    const picture = stage?.picture;
+    const isSmallFigure = picture && hasFigure(picture) && picture.nodes.length <= FIGURE_NODES_MAX;
+    const refreshing = isSmallFigure ? this.#refreshingFigure : this.#refreshing;
     if (!late && this.#isPictureStale && refreshing.due) refreshing.do(() => this.#refresh(true));
     const busy = late || performance.now() - begun > BUSY_MS;
     if (begun - this.#lastReadMs >= (busy ? READ_OVERDUE_MS : READ_EVERY_MS)) {

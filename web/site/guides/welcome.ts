@@ -67,7 +67,7 @@ class Welcome implements Guide {
     if (!view?.actions.some(isRestart)) return undefined;
     const servers = stage?.picture?.nodes.filter(({ server }) => server) ?? [];
     const isDown = ({ name }: { name: string }): boolean =>
-      session?.read((engine) => engine.menu(name).some(isRestart)) ?? false;
+      new Map(session?.read((engine) => engine.inspect(name))?.fields).get("status") === "down";
     const [down, all] = [servers.filter(isDown).length, servers.length];
     return down > 0 && 2 * down >= all ? { down, all } : undefined;
   }

@@ -173,7 +173,9 @@ export const stageStyles = css`
   }
   .node .focus {
     fill: none;
-    stroke: none;
+  }
+  .node:not(:focus-visible, .pointed) .focus {
+    display: none;
   }
   .node:focus-visible .focus {
     stroke: var(--hb-focus);

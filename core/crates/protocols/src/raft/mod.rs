@@ -17,6 +17,7 @@ mod situation;
 mod snapshot;
 #[cfg(test)]
 mod tests;
+mod timeouts;
 mod why_not;
 
 pub use check::Invariants;

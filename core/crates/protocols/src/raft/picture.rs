@@ -1,12 +1,12 @@
 //! The votes in Raft's simple figures. The renderer draws the servers and their logs by itself, and
 //! takes the votes from the table that it finds in the diagram.
 
-use super::{Event, Kind, Node, Raft};
+use super::{Event, Kind, Node, Raft, timeouts};
 use crate::kit::*;
 use alloc::format;
 
 /// The figures that show votes.
-const FIGURES: [&str; 2] = ["without-logs", "values-only"];
+const FIGURES: [&str; 3] = ["without-logs", "values-only", timeouts::NAME];
 const SERVERS_MAX: usize = 9;
 const ELECTIONS_MAX: usize = 2;
 
@@ -23,6 +23,7 @@ type View<'a> = WorldView<'a, Raft>;
 
 pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &mut History) {
     let Some(Node::Server(server)) = view.process(id) else { return };
+    timeouts::observe(view, id, events, history);
     let term = server.current_term;
     let dot = |candidate: NodeId| Chip::default().colour(candidate.0.into());
     for event in events {
@@ -83,10 +84,12 @@ fn votes(view: &View, past: &Past) -> Table {
 }
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
-    if past.chosen_figure(&FIGURES, "").is_empty() || view.servers().count() > SERVERS_MAX {
-        return Diagram::default();
+    match past.chosen_figure(&FIGURES, "") {
+        _ if view.servers().count() > SERVERS_MAX => Diagram::default(),
+        "" => Diagram::default(),
+        timeouts::NAME => timeouts::diagram(view, past),
+        _ => Diagram::default().panel(votes(view, past)),
     }
-    Diagram::default().panel(votes(view, past))
 }
 
 #[cfg(test)]
@@ -103,6 +106,18 @@ mod tests {
         };
         assert_eq!([words(215, 4), words(215, 3)], ["voted for n4", "2 of 3 votes"]);
         assert_eq!(words(1_200, 1), "won on try 4");
+    }
+
+    #[test]
+    fn the_logs_show_an_entry_on_its_way() {
+        let text = "# figure: values-only\nprotocol raft\nnodes 3\nlatency 20ms\nclient c1 at n1\n\
+            drop n1->n3 append #1\nat 10ms timeout n1\nat 80ms c1 put x 1\n";
+        let fates = |time_ms| {
+            let parts = diagram_at(text, time_ms).figure.parts.into_iter().map(|it| it.subtitle);
+            parts.filter(|it| it == "sent" || it == "lost").collect::<Vec<_>>()
+        };
+        assert_eq!(fates(105), ["sent", "sent"]);
+        assert_eq!(fates(125), ["lost"]);
     }
 
     #[test]

@@ -1,15 +1,16 @@
 //! The servers' logs as a part of a figure, with either the terms or the values of their entries.
 
 use super::Node;
-use crate::declare::{Declaration, Family};
+use crate::declare::{Declaration, Family, Symbol};
 use crate::log_table::{COLUMNS, first_of_columns, number, short_state};
-use crate::view::{Cell, Gone, NodeView, Safety, StageView, Status};
+use crate::view::{Cell, Flight, Gone, MessageView, NodeView, Safety, StageView, Status};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::Display;
 use happens_before_sim::diagram::figure::{Note, Part};
 use happens_before_sim::diagram::{Chip, Fill, Table};
+use happens_before_sim::process::NodeId;
 
 /// Values are wider than terms, so fewer of them are shown.
 pub(super) const VALUE_COLUMNS: u64 = 4;
@@ -138,6 +139,19 @@ impl LogTable<'_> {
             && index <= self.view.committed
     }
 
+    /// What is happening to the message that brings a server the entry at this index, if there is one.
+    fn fate_of(&self, to: NodeId, index: u64) -> Option<&'static str> {
+        let brings = |it: &&MessageView| {
+            let sender = self.view.nodes.get(usize::from(it.from));
+            (it.to, it.sign) == (to.0, Symbol::Carry)
+                && it.number >= index
+                && sender.and_then(|node| cell_at(node, index)).is_some()
+        };
+        let message = self.view.messages.iter().rfind(brings)?;
+        let is_lost = message.flight == Flight::Lost && message.until_us <= self.view.time_us;
+        Some(if is_lost { "lost" } else { "sent" })
+    }
+
     fn corner(&self) -> Part {
         Part::heading(short_state(&self.view.rack, STATE_MAX)).small()
     }
@@ -198,6 +212,9 @@ impl LogTable<'_> {
             (None, None) if index < node.first => Chip::held("S"),
             (None, None) if sees_all && self.is_missing(node, index) => {
                 return Part::cell(Chip::outlined("missing").wrong_if(true)).small();
+            }
+            (None, None) if sees_all && let Some(fate) = self.fate_of(id, index) => {
+                return faint(fate);
             }
             (None, None) => return faint("·"),
         };

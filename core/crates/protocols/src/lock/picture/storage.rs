@@ -18,9 +18,9 @@ fn grant_name(view: &View, id: NodeId) -> String {
     format!("{}-grant", view.name(id))
 }
 
-/// A client's latest token, with the time that is left or the way in which the grant has ended.
+/// A client's latest token, with a bar of the time that is left, or the way in which the grant has ended.
 fn grant(view: &View, past: &Past, subjects: &Subjects, id: NodeId) -> Part {
-    let chip = past.state(GRANT, id).map_or(Chip::plain("no token yet"), |ended| {
+    let (chip, left_us) = past.state(GRANT, id).map_or((Chip::plain("no token yet"), 0), |ended| {
         let token = ended.colour;
         let held = leaders(view).first().and_then(|&(leader, server)| {
             let lock = subjects.files.iter().find(|lock| {
@@ -34,9 +34,11 @@ fn grant(view: &View, past: &Past, subjects: &Subjects, id: NodeId) -> Part {
             Some(Some(0)) => (Fill::Outlined, "expired".into()),
             Some(left_us) => (Fill::Held, left_us.map_or("held".into(), files::countdown)),
         };
-        Chip::new(fill, format!("token {token}: {state}")).colour(token)
+        let left_us = held.map_or(0, |left_us| left_us.unwrap_or(u64::MAX));
+        (Chip::new(fill, format!("token {token}: {state}")).colour(token), left_us)
     });
-    Part::cell(chip).small().named(grant_name(view, id)).as_wide_as("token 33: 550 ms left")
+    let bar = Part::meter(chip, left_us, view.config().lease_us);
+    bar.named(grant_name(view, id)).as_wide_as("token 33: 550 ms left")
 }
 
 fn client_frame(view: &View, id: NodeId) -> Part {

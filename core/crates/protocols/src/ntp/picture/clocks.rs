@@ -80,6 +80,14 @@ fn wall_clock(view: &View, id: NodeId) -> Lane {
         .spans(error.map(|chip| Span::new(near_us, Some(far_us), chip.colour(colour))))
 }
 
+/// What a wall clock shows, counted from the start of the run.
+fn dial(view: &View, id: NodeId) -> Part {
+    let shown_ms = view.now_us() as i64 / 1_000 + error_us(view, id) / 1_000;
+    let colour = if is_source(view, id) { 0 } else { colour(view, id) };
+    let chip = Chip::held(format!("{shown_ms} ms")).colour(colour);
+    Part::cell(chip).title(format!("{} shows", view.name(id))).as_wide_as("0000 ms")
+}
+
 /// A bar that only grows, with the latest task that it has timed.
 fn monotonic_clock(view: &View, past: &Past, id: NodeId) -> Lane {
     let bar = |from_us, to_us| Span::new(from_us, Some(to_us), Chip::outlined(""));
@@ -99,7 +107,7 @@ fn lanes(view: &View, source: NodeId, host: NodeId, readings: &[Reading]) -> Lan
         readings.iter().map(|it| Point::new(it.taken_us, dot(it), [it.chip()])).collect();
     taken.order_by_key(|point| point.time_us);
     let stamped = readings.iter().map(|it| Point::new(stamp_us(it), dot(it), []));
-    let lanes = Lanes::new("What each clock shows", "")
+    let lanes = Lanes::new("", "")
         .lanes([wall_clock(view, source).points(taken), wall_clock(view, host).points(stamped)]);
     readings
         .iter()
@@ -145,7 +153,9 @@ pub(super) fn diagram(view: &View, past: &Past, host: NodeId) -> Diagram {
     }
     let monotonic = has_task.then(|| monotonic_clock(view, past, host));
     let lanes = lanes(view, source, host, &all).lanes(monotonic);
-    let lead = Part::column().with(Part::from(lanes).named("clocks").grow()).with(clients);
+    let dials = (!has_task).then(|| Part::row().with_all([source, host].map(|id| dial(view, id))));
+    let lead = Part::column().with_all(dials).with(Part::from(lanes).named("clocks").grow());
+    let lead = lead.with(clients);
     let is_marked = |it: &Violation| {
         matches!(Invariant::at(it.check), Some(Invariant::Monotone | Invariant::Duration))
     };
