@@ -72,6 +72,7 @@ pub fn run(arguments: &Arguments) -> Status {
             Err(why) => eprintln!("{}", why.trim_end()),
         }
     } else {
+        progress::begin("Drawing the block");
         match html(&text, options, lab, &name) {
             Ok((html, status)) => {
                 out_line!("{html}");

@@ -6,6 +6,7 @@
 use happens_before::declare::Declaration;
 use happens_before::language::{Keyword, directives_in};
 use happens_before::world;
+use std::collections::BTreeMap;
 
 /// A pin as it is written in a scenario.
 pub struct Pin<'a> {
@@ -100,14 +101,15 @@ pub struct Renewal {
 
 impl Renewal {
     /// Whether the pin is on that line. In HTML, a scenario's lines may differ from the file's.
-    pub fn is_in(&self, file: &str) -> bool {
-        file.lines().nth(self.line as usize - 1).is_some_and(|line| line.contains(&self.old))
+    pub fn is_in(&self, lines: &[&str]) -> bool {
+        lines.get(self.line as usize - 1).is_some_and(|line| line.contains(&self.old))
     }
 }
 
 /// The file with these pins updated, and every other byte unchanged.
 pub fn renewed(file: &str, pins: &[Renewal]) -> String {
-    let renew = |(number, line): (u32, &str)| match pins.iter().find(|pin| pin.line == number) {
+    let by_line = BTreeMap::from_iter(pins.iter().rev().map(|pin| (pin.line, pin)));
+    let renew = |(number, line): (u32, &str)| match by_line.get(&number) {
         Some(pin) => line.replacen(&pin.old, &pin.new, 1),
         None => line.to_string(),
     };
@@ -158,7 +160,10 @@ mod tests {
     fn a_pin_is_renewed_in_its_place() {
         let file = "a\r\n  # digest: x\r\n## b\n<a href=#c># digest: x</pre>";
         let pin = |line| Renewal { line, old: "# digest: x".into(), new: "# new".into() };
-        assert_eq!([2, 3, 4, 5].map(|line| pin(line).is_in(file)), [true, false, true, false]);
+        assert_eq!(
+            [2, 3, 4, 5].map(|line| pin(line).is_in(&Vec::from_iter(file.lines()))),
+            [true, false, true, false]
+        );
         let new = "a\r\n  # new\r\n## b\n<a href=#c># new</pre>";
         assert_eq!(renewed(file, &[pin(2), pin(4)]), new);
     }

@@ -167,8 +167,9 @@ pub fn run(arguments: &Arguments) -> Judged {
 /// Rewrites a file's out-of-date pins, and clears the problems that they caused.
 fn update(source: &TextFile, tested: &mut [Result]) -> Status {
     let text = &source.content;
+    let lines = Vec::from_iter(text.lines());
     for result in &mut *tested {
-        let (found, lost): (Vec<_>, _) = result.pins.drain(..).partition(|pin| pin.is_in(text));
+        let (found, lost): (Vec<_>, _) = result.pins.drain(..).partition(|pin| pin.is_in(&lines));
         let told = |pin: Renewal| Problem {
             line: result.line,
             what: format!("this pin is not on its own line, so update it by hand: {}", pin.new),
@@ -184,7 +185,8 @@ fn update(source: &TextFile, tested: &mut [Result]) -> Status {
         return Status::Unreadable;
     }
     for result in tested {
-        let renewed = |problem: &Problem| result.pins.iter().any(|pin| pin.line == problem.line);
+        let pinned = BTreeSet::from_iter(result.pins.iter().map(|pin| pin.line));
+        let renewed = |problem: &Problem| pinned.contains(&problem.line);
         result.problems.retain(|problem| !renewed(problem));
         result.notes.retain(|note| !renewed(note));
         let told =

@@ -33,6 +33,7 @@ pub fn run(arguments: &Arguments) -> Status {
 fn format(file: &Path, arguments: &Arguments) -> Status {
     let Some(source) = input::open(file, Limit::SCENARIO) else { return Status::Unreadable };
     let text = &source.content;
+    crate::shared::progress::begin("Formatting the scenario");
     let canonical = match parse(text, DECLARATIONS) {
         Ok(scenario) => scenario.to_string(),
         Err(wrong) => {

@@ -147,6 +147,7 @@ pub fn run(file: &Path, check: Option<&str>, expects: bool, limits: &Limits) -> 
     let mut search = begin(&text, from_us, &limits.bounds(), check)
         .map_err(|why| refuse(&why, &text, file, check.unwrap_or_default()))?;
     let most = limits.bounds().states;
+    crate::shared::progress::begin("Trying every order of events");
     search.advance(TELL_EVERY);
     if *search.outcome() == Outcome::Searching {
         eprintln!(

@@ -427,7 +427,8 @@ export function createParts(shell: Shell): Parts {
     surroundings.observe(surface.sized);
     void document.fonts.ready.then(() => loop.readTheme());
     controller.enable();
-    if (run.scenario === "") opener.suggest();
+    // The site opens a scenario as soon as it has read its address, and needs no catalogue for a lesson.
+    if (run.scenario === "" && !shell.lab) opener.suggest();
   }
 
   /** Clears whatever belongs to the current run, and opens another. */

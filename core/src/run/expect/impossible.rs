@@ -105,7 +105,7 @@ fn limit_of_range(property: &Property, wanted: bool, world: &World) -> Option<&'
 }
 
 /// The node, the field and the value, if a line demands only that a field does not have one value.
-fn ruled_out(condition: &Condition) -> Option<(&NodeName, &str, &str)> {
+pub fn ruled_out(condition: &Condition) -> Option<(&NodeName, &str, &str)> {
     let (Property::Field { node, field, value }, wanted) = demand(condition)? else { return None };
     let (operator, literal) = match value {
         FieldValue::Is(literal) => ("=", literal),

@@ -18,8 +18,9 @@ use crate::world::{TraceEvent, World, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use condition::{Condition, goal_condition};
+use happens_before_primitives::order::CompactSort;
 use happens_before_sim::design::{Period, Threshold};
-use impossible::Fallibility;
+use impossible::{Fallibility, ruled_out};
 use properties::{
     actual_value, breaks, compared, field_text, holds, is_comparison, is_in_doubt, is_met,
     no_verdict, threshold,
@@ -102,6 +103,12 @@ impl Progress {
 pub struct Judge {
     declaration: &'static Declaration,
     items: Vec<Item>,
+    /// The indexes of the items that are looked at after every step.
+    watched: Vec<usize>,
+    /// The others, which matter only at one time: that time and their index, in order.
+    timed: Vec<(u64, usize)>,
+    /// How many of those have been due.
+    passed: usize,
     /// The checks that the scenario's settings switch off.
     unjudged: Vec<&'static Conditional>,
 }
@@ -178,7 +185,17 @@ impl Judge {
                 waits_for_end,
             });
         }
-        Judge { declaration, items, unjudged }
+        let (mut watched, mut timed) = (Vec::new(), Vec::new());
+        for (index, Item { condition, .. }) in items.iter().enumerate() {
+            match condition {
+                Condition::At(_, time_us) if ruled_out(condition).is_none() => {
+                    timed.push((*time_us, index));
+                }
+                _ => watched.push(index),
+            }
+        }
+        timed.order_by_key(|it| it.0);
+        Judge { declaration, items, watched, timed, passed: 0, unjudged }
     }
 
     /// Whether the scenario has no expectation or goal.
@@ -211,6 +228,7 @@ impl Judge {
 
     /// Restores a saved state.
     pub fn resume(&mut self, progress: &Progress) {
+        self.passed = 0;
         for (item, state) in self.items.iter_mut().zip(&progress.0) {
             (
                 item.decided,
@@ -239,7 +257,11 @@ impl Judge {
     }
 
     fn decide_due(&mut self, next_us: u64, world: &World) {
-        for item in &mut self.items {
+        let first = self.passed;
+        self.passed += self.timed[first..].iter().take_while(|it| it.0 < next_us).count();
+        let due = self.timed[first..self.passed].iter().map(|(_, index)| index);
+        for &index in self.watched.iter().chain(due) {
+            let item = &mut self.items[index];
             if item.decided.is_some() || item.no_verdict.is_some() {
                 continue;
             }
@@ -292,7 +314,8 @@ impl Judge {
     }
 
     fn observe(&mut self, events: &[TraceEvent], now_us: u64, is_end: bool, world: &World) {
-        for item in &mut self.items {
+        for &index in &self.watched {
+            let item = &mut self.items[index];
             if item.decided.is_some() || item.no_verdict.is_some() {
                 continue;
             }

@@ -3,9 +3,10 @@
 use super::effects::Played;
 use crate::language::Kind;
 use crate::run::Run;
-use crate::run::observe::line_effects::{rank_of, skip_reason};
+use crate::run::observe::line_effects::skip_reason;
 use crate::run::observe::validity::Validity;
 use crate::run::play::trace_index::TraceIndex;
+use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
@@ -101,7 +102,9 @@ impl Run {
         let Run { scenario, world, names, now_us, .. } = self;
         let TraceIndex { captions, lines, .. } = &self.index;
         let (events, now_us) = (world.kernel.events, *now_us);
-        let shown: Vec<u32> = captions.shown(events, now_us).iter().map(|beat| beat.line).collect();
+        let shown: BTreeSet<u32> =
+            captions.shown(events, now_us).iter().map(|beat| beat.line).collect();
+        let executions = lines.first_executions(world, events);
         let view = |(index, statement): (usize, &crate::language::Statement)| {
             let line = index as u32 + 1;
             let mut view = LineView {
@@ -121,10 +124,7 @@ impl Run {
                     _ => fault.why_untolerated(self.declaration(), scenario).unwrap_or_default(),
                 };
             }
-            let execution = match rank_of(world, line) {
-                Some((class, rank)) => lines.first_execution(class, rank, events),
-                None => None,
-            };
+            let execution = executions.get(&line).copied();
             match &statement.kind {
                 Kind::At { time_us, .. } => {
                     view.at = Some(*time_us);

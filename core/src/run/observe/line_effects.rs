@@ -5,6 +5,7 @@ use crate::language::{Action, Kind, Scenario};
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::world::{LineClass, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, World};
+use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
@@ -140,17 +141,22 @@ impl LineEffects {
         self.executions.iter().find(is_it)
     }
 
+    /// The same for each line that has one, by the line's number.
+    pub(in crate::run) fn first_executions(
+        &self,
+        world: &World,
+        events: u32,
+    ) -> BTreeMap<u32, &Execution> {
+        let latest_first = self.executions.iter().rev().filter(|it| it.event < events);
+        let mut first = BTreeMap::new();
+        first.extend(latest_first.filter_map(|it| Some((line_of(world, it.class, it.rank)?, it))));
+        first
+    }
+
     /// The lines that have had no effect by `until_us`, each with the reason.
     pub fn missed(&self, world: &World, until_us: u64) -> Vec<(u32, String)> {
         let (kernel, plan) = (&world.kernel, world.plan());
-        let line = |class: u8, rank: u32| {
-            let rank = rank as usize;
-            match class {
-                0 => plan.at.get(rank).map(|at| at.line),
-                1 => plan.when.get(rank).map(|when| when.line),
-                _ => plan.fates.get(rank).map(|fate| fate.line),
-            }
-        };
+        let line = |class: u8, rank: u32| line_of(world, class, rank);
         let names: Vec<String> = kernel.ids().map(|id| kernel.name_of(id)).collect();
         let skipped = self.executions.iter().filter_map(|execution| {
             let (why, node) = execution.skip?;
@@ -257,6 +263,16 @@ pub(in crate::run) fn rank_of(world: &World, line: u32) -> Option<(LineClass, u3
     at.map(|rank| (LineClass::At, rank as u32))
         .or(when.map(|rank| (LineClass::When, rank as u32)))
         .or(fate.map(|rank| (LineClass::Fate, rank as u32)))
+}
+
+/// The reverse: the number of the line with this class and index.
+fn line_of(world: &World, class: u8, rank: u32) -> Option<u32> {
+    let (plan, rank) = (world.plan(), rank as usize);
+    match class {
+        0 => plan.at.get(rank).map(|at| at.line),
+        1 => plan.when.get(rank).map(|when| when.line),
+        _ => plan.fates.get(rank).map(|fate| fate.line),
+    }
 }
 
 /// Whether an event shows that a line affected the event's node.

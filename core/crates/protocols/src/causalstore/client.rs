@@ -118,7 +118,9 @@ impl Client {
     pub fn nearest(&self) -> Vec<Dependency> {
         let mut nearest = self.dependencies();
         for implied in self.context.iter().filter_map(|known| known.implies.as_ref()) {
-            nearest.retain(|dependency| !implied.contains(dependency));
+            // Like the context, a write's dependencies are sorted by key.
+            let place = |of: &Dependency| implied.partition_point(|it| it.key < of.key);
+            nearest.retain(|dependency| implied.get(place(dependency)) != Some(dependency));
         }
         nearest
     }

@@ -3,6 +3,7 @@
 use super::block::{Block, BlockId, Payment, REWARD, Tree};
 use crate::kit::*;
 use litemap::LiteMap;
+use core::cell::LazyCell;
 
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
@@ -33,8 +34,9 @@ impl Ledger {
 
     /// Whether a block is valid on its own branch, which need not be the node's chain.
     pub fn is_valid(&self, block: &Block) -> bool {
-        let fork = self.tree.fork_height(self.tip, block.parent);
+        let fork = LazyCell::new(|| self.tree.fork_height(self.tip, block.parent));
         let is_spent = |(place, payment): (usize, &Payment)| {
+            let fork = *fork;
             self.spent.get(&payment.coin).is_some_and(|&(_, height)| height <= fork)
                 || self.tree.above(block.parent, fork).any(|earlier| earlier.spends(payment.coin))
                 || block.payments[..place].iter().any(|earlier| earlier.coin == payment.coin)

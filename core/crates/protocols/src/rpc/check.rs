@@ -31,8 +31,10 @@ impl Traced {
 struct Log {
     /// By client, then request number.
     operations: LiteMap<NodeId, Chunked<Traced>>,
-    /// How many effects it has ever written.
-    effects: usize,
+    /// Each effect that has not been lost, with the counter after it, in the order of the disk.
+    effects: Chunked<(RequestId, Total)>,
+    /// The operations that have ever lost an effect.
+    erased: BTreeSet<RequestId>,
     /// The counter after each effect that repeated an earlier one.
     repeats: BTreeSet<u64>,
     /// Answered operations that a crash has erased. They are reported when the server restarts.
@@ -71,7 +73,20 @@ impl Log {
         if times > 1 {
             self.repeats.insert(total.0);
         }
+        self.effects.push((id, total));
         times
+    }
+
+    /// Forgets the effects after the first `kept`.
+    fn erase_effects(&mut self, kept: usize) {
+        for index in (kept..self.effects.len()).rev() {
+            let Some(&(id, total)) = self.effects.get(index) else { continue };
+            if self.update(id, |traced| traced.totals.pop().is_some() && !traced.totals.is_empty()) {
+                self.repeats.remove(&total.0);
+            }
+            self.erased.insert(id);
+        }
+        self.effects.truncate(kept);
     }
 }
 
@@ -136,7 +151,6 @@ impl Invariants {
 
     fn executed(&mut self, server: NodeId, id: RequestId, total: Total) -> Option<Finding> {
         self.examined.note(Invariant::AtMostOnce.index());
-        self.servers[server.index()].effects += 1;
         let often = match self.servers[server.index()].add_effect(id, total) {
             1 => return None,
             2 => "twice".into(),
@@ -245,22 +259,19 @@ impl Checker<Node> for Invariants {
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         let clients = &self.client_names;
         let Some(log) = self.servers.get_mut(node.index()) else { return };
-        if records.iter().filter(|it| matches!(it, Record::Effect { .. })).count() == log.effects {
-            return; // None has been lost.
+        let stored = || {
+            records.iter().filter_map(|record| match record {
+                Record::Effect { id, total, .. } => Some((*id, *total)),
+                Record::Entry { .. } => None,
+            })
+        };
+        let kept = stored().zip(log.effects.iter()).take_while(|(a, b)| a == *b).count();
+        log.erase_effects(kept);
+        for (id, total) in stored().skip(kept) {
+            log.add_effect(id, total);
         }
-        let mut writers = Vec::new();
-        for (&client, operations) in log.operations.iter() {
-            let written = (0..).zip(operations.iter()).filter(|(_, it)| it.has_written);
-            writers.extend(written.map(|(number, _)| RequestId { client, number }));
-        }
-        writers.iter().for_each(|&id| log.update(id, |traced| traced.totals.clear()));
-        log.repeats.clear();
-        for record in records.iter() {
-            if let Record::Effect { id, total, .. } = record {
-                log.add_effect(*id, *total);
-            }
-        }
-        if let Some(id) = writers.into_iter().find(|&id| log.update(id, |it| it.is_lost())) {
+        let erased = Vec::from_iter(log.erased.iter().copied());
+        if let Some(id) = erased.into_iter().find(|&id| log.update(id, |it| it.is_lost())) {
             log.lost.push(lost_effect(id, node, clients));
         }
     }
@@ -273,6 +284,7 @@ impl Checker<Node> for Invariants {
     fn heap_size(&self, later: Option<&Self>) -> usize {
         let mut weight = self.compatibility.heap_size(later.map(|it| &it.compatibility));
         for (index, log) in self.servers.iter().enumerate() {
+            weight += log.effects.weight(later.map(|it| &it.servers[index].effects), |_| 0);
             for (client, operations) in log.operations.iter() {
                 let later = later.and_then(|later| later.servers[index].operations.get(client));
                 weight += operations.weight(later, |traced| size_of_val(&*traced.totals));

@@ -77,7 +77,7 @@ pub struct Kernel {
     pub model: Model,
     /// The adversary that delays messages which would decide something.
     pub adversary: Adversary,
-    /// What the scenario plans for particular messages.
+    /// What the scenario plans for particular messages, sorted by message.
     pub fates: Vec<PlannedFate>,
     /// The cause of the events that are emitted now.
     pub cause: EventId,

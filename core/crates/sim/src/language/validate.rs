@@ -11,6 +11,7 @@ use super::tree::*;
 use super::words::{self, LINEARIZABLE, TRAITOR};
 use crate::declare::{Argument, CommandArgument, Declaration, NodeKind, WORLD_EVENTS};
 use crate::measure::Measure;
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -165,15 +166,15 @@ pub(crate) fn unique_setting(kind: &Kind) -> Option<String> {
 }
 
 fn validate_unique_settings(lines: &[Line], errors: &mut Vec<Diagnostic>) {
-    let mut seen: Vec<(String, u32)> = Vec::new();
+    let mut seen = BTreeMap::new();
     for (number, line) in (1u32..).zip(lines) {
         let Some(what) = unique_setting(&line.statement.kind) else { continue };
-        match seen.iter().find(|(earlier, _)| *earlier == what) {
-            Some((_, first)) => {
+        match seen.get(&what) {
+            Some(first) => {
                 let message = format!("line {first} already sets {what}.");
                 errors.push(Diagnostic::new(number, line.head, message, "Remove one of the two."));
             }
-            None => seen.push((what, number)),
+            None => _ = seen.insert(what, number),
         }
     }
 }

@@ -164,15 +164,16 @@ impl World {
     }
 
     fn plan_fates(&mut self) {
-        let plan = self.plan.clone();
-        for (rank, line) in plan.fates.iter().enumerate() {
+        let mut fates = Vec::new();
+        for (rank, line) in self.plan.fates.iter().enumerate() {
             if let Some(message) = self.key_of_message(&line.message) {
                 let index = (LineClass::Fate as u8, rank as u32);
                 let (from, to, kind, count) = message;
                 let used = self.kernel.sent(from, to, kind) >= count;
-                self.kernel.fates.push(PlannedFate { message, fate: line.fate, used, line: index });
+                fates.push(PlannedFate { message, fate: line.fate, used, line: index });
             }
         }
+        self.kernel.plan_fates(fates);
     }
 
     /// A copy that continues exactly as this world would, or `None` if its processes cannot be
@@ -233,7 +234,7 @@ impl World {
         let by_action = |fate: &PlannedFate| fate.line.0 != LineClass::Fate as u8;
         let planned_later: Vec<_> = self.kernel.fates.drain(..).filter(by_action).collect();
         self.plan_fates();
-        self.kernel.fates.extend(planned_later);
+        self.kernel.plan_fates(planned_later);
     }
 
     /// Adds an `at` line after those that have its time, which must be later than that of any step so

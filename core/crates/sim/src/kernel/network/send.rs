@@ -8,6 +8,7 @@ use crate::kernel::{Kernel, Limit, Node, Pending, guests};
 use crate::language::{Fate, Range, Spread, Timing};
 use crate::process::NodeId;
 use crate::trace::{Loss, TraceEvent, TraceEventKind};
+use happens_before_primitives::order::CompactSort;
 use litemap::LiteMap;
 
 /// A run stops when more messages than this are in flight, so that a storm of messages cannot
@@ -149,8 +150,10 @@ impl Kernel {
         }
         let is_random_duplicate = draws.chance(decision::DUPLICATE, plan.settings.duplicate_ppm);
         let mut is_duplicated = is_random_duplicate && flight.lost.is_none();
-        for index in 0..self.fates.len() {
-            if self.fates[index].message == (from.0, to.0, kind, count) && !self.fates[index].used {
+        let message = (from.0, to.0, kind, count);
+        let first = self.fates.partition_point(|it| it.message < message);
+        for index in first..self.fates.partition_point(|it| it.message <= message) {
+            if !self.fates[index].used {
                 self.apply_fate(index, &mut flight, &mut is_duplicated, plan.latency_us);
             }
         }
@@ -180,6 +183,12 @@ impl Kernel {
             self.launch(&copy);
         }
         1 + u32::from(is_duplicated)
+    }
+
+    /// Adds fates for messages. Those of one message apply in the order in which they were added.
+    pub(crate) fn plan_fates(&mut self, fates: impl IntoIterator<Item = PlannedFate>) {
+        self.fates.extend(fates);
+        self.fates.order_by_key(|it| it.message);
     }
 
     fn apply_fate(

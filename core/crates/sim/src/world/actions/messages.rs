@@ -32,7 +32,7 @@ impl World {
                 return Err((Skip::NoMessage, Some(NodeId(message.1))));
             }
             let line = (line.0 as u8, line.1);
-            self.kernel.fates.push(PlannedFate { message, fate, used: false, line });
+            self.kernel.plan_fates([PlannedFate { message, fate, used: false, line }]);
             return Ok(());
         }
         self.kernel.digest(&(self.kernel.now_us, fate, message));
