@@ -23,7 +23,7 @@ for (const name of CONTENTS) {
 }
 
 const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
-for (const key of ["private", "scripts", "devDependencies"]) delete manifest[key];
+for (const key of ["private", "scripts", "//", "devDependencies"]) delete manifest[key];
 const { repository, site } = addresses();
 if (repository) manifest.repository = { type: "git", url: `git+${repository}.git` };
 if (site) manifest.homepage = site;

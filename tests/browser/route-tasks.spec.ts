@@ -135,6 +135,14 @@ test("a route ends with its rules and the other routes @long", async ({ page }) 
   await expect(page.getByRole("link", { name: /^Kafka/ })).toBeVisible();
 });
 
+test("the first lesson plays without the catalogue", async ({ page }) => {
+  const asked: string[] = [];
+  page.on("request", (request) => asked.push(request.url()));
+  await openPage(page, "./#start");
+  expect(asked).toContainEqual(expect.stringContaining("course-content"));
+  expect(asked).not.toContainEqual(expect.stringContaining("/catalogue-"));
+});
+
 test("a lesson shows its text and a still at once, and fetches only its own engine", async ({
   page,
 }) => {

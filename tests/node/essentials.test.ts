@@ -86,6 +86,18 @@ test("at least eight lessons have a slider", () => {
   expect(new Set(dragged.map(({ name }) => name)).size).toBeGreaterThanOrEqual(8);
 });
 
+test("the clock's track says “overdraft” exactly where the statement is out of order", () => {
+  const { step } = dragged.find(({ name }) => name === "physical-clocks") ?? expect.unreachable();
+  const { scenarios, outcomes } = sliderOf(step.text) ?? expect.unreachable();
+  for (const scenario of scenarios.flat())
+    withEngine(Engine, scenario, (engine) => {
+      const label = outcomes[engine.play_position(scenario)?.outcome ?? -1]?.label;
+      engine.seek(engine.length());
+      const [deposit = "", payment = ""] = engine.operations().map(({ answer }) => answer);
+      expect(label?.includes("overdraft"), scenario).toBe(payment < deposit);
+    });
+});
+
 test.each(dragged)("the slider of $name can do its task, and breaks no rule", ({ step, task }) => {
   const { scenarios = [], outcomes = [] } = sliderOf(step.text) ?? {};
   const assessed = scenarios.flat().map((scenario) =>
