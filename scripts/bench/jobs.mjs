@@ -29,7 +29,8 @@ const INTERFACES = {
 async function median(job, size) {
   /** @type {number[]} */
   const times = [];
-  while (times.length < ROUNDS && times.reduce((sum, it) => sum + it, 0) < ENOUGH_S) times.push(await job(size));
+  while (times.length < ROUNDS && times.reduce((sum, it) => sum + it, 0) < ENOUGH_S)
+    times.push(await job(size));
   return quantile(
     times.toSorted((a, b) => a - b),
     0.5,

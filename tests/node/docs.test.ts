@@ -43,7 +43,14 @@ const PAGES = ["guides", "reference", "contributing"]
 test("the documentation has no broken link", async () => {
   const docs = [...INDEXES, ...PAGES].map((page) => `docs/${page}`);
   const ofCode = ["ARCHITECTURE.md", "core/INTERNALS.md", "web/README.md", "bench/README.md"];
-  const files = ["README.md", "BENCHMARKS.md", "bench/SCORES.md", "bench/FOUND-BUGS.md", ...ofCode, ...docs];
+  const files = [
+    "README.md",
+    "BENCHMARKS.md",
+    "bench/SCORES.md",
+    "bench/FOUND-BUGS.md",
+    ...ofCode,
+    ...docs,
+  ];
   expect(files.length).toBeGreaterThan(15);
   expect(await brokenLinks(ROOT, files)).toEqual([]);
 });

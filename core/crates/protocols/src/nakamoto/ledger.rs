@@ -2,8 +2,8 @@
 
 use super::block::{Block, BlockId, Payment, REWARD, Tree};
 use crate::kit::*;
-use litemap::LiteMap;
 use core::cell::LazyCell;
+use litemap::LiteMap;
 
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {

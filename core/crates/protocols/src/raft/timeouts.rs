@@ -1,7 +1,6 @@
 //! The figure `timeouts`: each server's first election timeout as a bar, beside what has become of its
 //! vote. Bars of about the same length give several candidates.
 
-
 use super::{Node, Raft, Timer};
 use crate::kit::figure::{Figure, Part};
 use crate::kit::*;
@@ -64,7 +63,20 @@ mod tests {
         let text = format!("# figure: timeouts\n{}", include_str!("scenarios/split-vote.hb"));
         let parts = diagram_at(&text, 215).figure.parts;
         let texts = parts.iter().map(|it| &*it.chip.text).filter(|it| !it.is_empty());
-        assert_eq!(texts.collect::<alloc::vec::Vec<_>>(), [
-            "165 ms", "candidate: 1 vote", "176 ms", "voted for n3", "150 ms", "candidate: 2 votes", "152 ms", "candidate: 2 votes", "194 ms", "voted for n4"]);
+        assert_eq!(
+            texts.collect::<alloc::vec::Vec<_>>(),
+            [
+                "165 ms",
+                "candidate: 1 vote",
+                "176 ms",
+                "voted for n3",
+                "150 ms",
+                "candidate: 2 votes",
+                "152 ms",
+                "candidate: 2 votes",
+                "194 ms",
+                "voted for n4"
+            ]
+        );
     }
 }

@@ -81,7 +81,8 @@ impl Log {
     fn erase_effects(&mut self, kept: usize) {
         for index in (kept..self.effects.len()).rev() {
             let Some(&(id, total)) = self.effects.get(index) else { continue };
-            if self.update(id, |traced| traced.totals.pop().is_some() && !traced.totals.is_empty()) {
+            if self.update(id, |traced| traced.totals.pop().is_some() && !traced.totals.is_empty())
+            {
                 self.repeats.remove(&total.0);
             }
             self.erased.insert(id);
