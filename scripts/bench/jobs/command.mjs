@@ -20,7 +20,7 @@ export async function* commandJobs(given) {
   if (given === undefined) await buildCommand("quick");
   using folder = mkdtempDisposableSync(join(tmpdir(), "happens-before-jobs-"));
   /** @param {string} line @param {number[]} [statuses] */
-  const call = (line, statuses) =>
+  const call = (line, statuses = [0]) =>
     timed([given ?? COMMAND, ...line.split(" ")], { cwd: folder.path, statuses });
   /** Runs the command with the input in the file that is its last word.
    * @param {string} line @param {Input} input @param {number[]} [statuses] @returns {Job} */
