@@ -70,7 +70,7 @@ pub fn without_line<T>(write: impl FnOnce() -> T) -> T {
 }
 
 fn show_each_second() {
-    for seconds in 1.. {
+    for seconds in 1..=u64::MAX {
         std::thread::sleep(Duration::from_secs(1));
         let mut line = line();
         if seconds >= QUIET_SECONDS && !line.task.is_empty() {
