@@ -26,8 +26,8 @@ for name in echo-retry last-messenger old-over-new forget-promise forgotten-vote
   chord-lookup write-skew poison-message token-bucket zab-primary-order; do
   scenario="$corpus/scenario/$name.hb"
   "$command" export "$scenario" --as jepsen > "$corpus/edn/$name.edn" || true # Some have no history.
-  "$command" export "$scenario" --as shiviz --until 300ms > "$corpus/text_log/$name.log"
-  "$command" export "$scenario" --as mermaid --until 300ms > "$corpus/diagram/$name.mmd"
+  "$command" export "$scenario" --as shiviz --until 200ms > "$corpus/text_log/$name.log"
+  "$command" export "$scenario" --as mermaid --until 200ms > "$corpus/diagram/$name.mmd"
   # The header, the first events and the last line: short inputs are fuzzed faster.
   "$command" export "$scenario" --as json | sed -n '1,60p;61,${$p;}' > "$corpus/recording/$name.jsonl"
 done
