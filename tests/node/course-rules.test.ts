@@ -61,7 +61,9 @@ function writtenIn(name: string) {
 }
 
 test("a wrong answer has its own feedback, unless the rule that it breaks explains it", () => {
-  const bare = tasks.flatMap(({ lesson, step, task }) =>
+  // A slider cannot give such an answer, and each of its outcomes has a sentence.
+  const chosen = tasks.filter(({ task }) => !task.isDragged);
+  const bare = chosen.flatMap(({ lesson, step, task }) =>
     writtenIn(lesson.name)
       .flatMap(({ goal, notes }) => (goal === task.goal ? notes : []))
       .filter(

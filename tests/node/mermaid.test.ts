@@ -141,7 +141,10 @@ function generated(seed: number): string {
       ["()", ""],
       ["", "()"],
     ]);
-    return `${pick(IDS)}${before}${gap()}${arrow}${after}${gap()}${pick(IDS)}${gap()}:${gap()}${pick(TEXTS)}`;
+    const from = pick(IDS);
+    // Mermaid takes "()" for a part of a name that has a hyphen, and draws a second participant.
+    const central = from.includes("-") ? "" : before;
+    return `${from}${central}${gap()}${arrow}${after}${gap()}${pick(IDS)}${gap()}:${gap()}${pick(TEXTS)}`;
   };
   const declaration = (id: string) =>
     `${cased(pick(["participant", "actor"]))} ${id}${pick(["", " as Long name", '@{ "type": "queue" }', "@{ type: database, alias: 'Store' }", '@{ "type": "entity" } as Thing<br>two'])}`;

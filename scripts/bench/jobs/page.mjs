@@ -81,8 +81,15 @@ export async function* pageJobs() {
   const ask = (question) => async (size) => {
     await open(design(size));
     await button("More").click();
+    const entry = page.getByRole("menuitem", { name: question });
+    await page.getByRole("menu").waitFor();
+    for (const submenu of await page.getByRole("menu").locator("[aria-haspopup]").all()) {
+      await submenu.click();
+      if ((await entry.count()) > 0) break;
+      await page.getByRole("menuitem", { name: "‹ Back" }).click();
+    }
     return seconds(async () => {
-      await page.getByRole("menuitem", { name: question }).click();
+      await entry.click();
       await page.locator("dialog.inquiry progress").waitFor();
       await page.locator("dialog.inquiry progress").waitFor({ state: "hidden" });
     });
@@ -94,7 +101,7 @@ export async function* pageJobs() {
     await button("Next step").click();
     return seconds(async () => {
       await page.keyboard.press("ArrowRight");
-      await page.getByText(/^Step 2 of/).waitFor({ state: "attached" });
+      await page.locator(".written-count", { hasText: "Step 2 of" }).waitFor();
     });
   };
 
