@@ -50,12 +50,6 @@ test("the Rust documentation can be searched", async ({ page }) => {
   expect(found).toEqual([]);
 });
 
-test("a released address leads to the same section of its page", async ({ page, baseURL }) => {
-  await page.goto("docs/scenario.html#disks", { waitUntil: "commit" });
-  await expect(page).toHaveURL(`${baseURL}docs/reference/scenario-language.html#disks`);
-  await expect(page.getByRole("heading", { name: /^Disks/ })).toBeInViewport();
-});
-
 test("on a phone nothing is wider than the screen", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const name of [

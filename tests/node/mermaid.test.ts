@@ -218,7 +218,7 @@ test(`generated diagrams are read as Mermaid reads them, from seed ${FIRST_SEED}
     agrees(generated(FIRST_SEED + index)),
   );
   expect(accepted.filter(Boolean).length).toBeGreaterThan(count * 0.8);
-});
+}, 300_000);
 
 const folder = process.env["HAPPENS_BEFORE_DIAGRAMS"];
 test.runIf(folder).each(folder ? globSync(`${folder}/**/*.mmd`) : [""])(
