@@ -11,7 +11,7 @@ use std::sync::{Arc, Condvar, Mutex, PoisonError};
 
 /// How many steps a thread plays before it checks whether its run is still wanted.
 const SLICE_STEPS: u64 = 10_000;
-/// The command has no clock, so progress is shown after this many slices at the earliest.
+/// A line of progress is printed after this many slices at the earliest.
 const QUIET_SLICES: u64 = 30;
 const PERCENT_STEP: u32 = 5;
 
