@@ -72,9 +72,10 @@ impl Sequence {
                          class: &str,
                          opacity: fn(Appearance) -> &'static str,
                          at_rest: &str| {
-            let opacities =
-                (0..starts_ms.len() - 1).map(|stop| opacity(part.timing.at(stop))).chain([at_rest]);
-            let mut changes = Vec::from_iter(opacities.zip(&starts_ms));
+            let rest = starts_ms.len() - 1;
+            let stops = part.timing.turning_points().into_iter().filter(|&stop| stop < rest);
+            let changes = stops.map(|stop| (opacity(part.timing.at(stop)), &starts_ms[stop]));
+            let mut changes = Vec::from_iter(changes.chain([(at_rest, &starts_ms[rest])]));
             changes.dedup_by_key(|it| it.0);
             let frame = |(opacity, ms): (&str, &usize)| {
                 let thousandths = *ms as u64 * 100_000 / total_ms as u64;

@@ -4,6 +4,7 @@
 
 use super::Sequence;
 use crate::diagram::ink::Ink;
+use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -49,6 +50,16 @@ impl Timing {
             Timing::During(stops) if !stops.contains(&stop) => Appearance::Absent,
             _ => Appearance::Plain,
         }
+    }
+
+    /// The first stop, and every other at which the appearance can change, in order.
+    pub fn turning_points(&self) -> BTreeSet<usize> {
+        let (first, ranges) = match self {
+            Timing::Lasting => (0, &[][..]),
+            Timing::From(first, others) => (*first, others.as_slice()),
+            Timing::During(stops) => (stops.start, core::slice::from_ref(stops)),
+        };
+        ranges.iter().flat_map(|it| [it.start, it.end]).chain([0, first, first + 1]).collect()
     }
 }
 
@@ -125,6 +136,28 @@ impl<'a> Parts<'a> {
         let svg = self.ink.pen.take();
         if !svg.is_empty() && !matches!(&timing, Timing::During(stops) if stops.is_empty()) {
             self.all.push(Part { svg, timing });
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Timing;
+    use alloc::vec;
+
+    #[test]
+    fn an_appearance_changes_only_at_a_turning_point() {
+        for start in 0..6 {
+            for end in start..7 {
+                let branches = (0..6).map(|first| Timing::From(first, vec![start..end, 8..10]));
+                for timing in branches.chain([Timing::Lasting, Timing::During(start..end)]) {
+                    let points = timing.turning_points();
+                    assert!(points.contains(&0));
+                    for stop in (1..12).filter(|stop| !points.contains(stop)) {
+                        assert_eq!(timing.at(stop), timing.at(stop - 1), "{timing:?} at {stop}");
+                    }
+                }
+            }
         }
     }
 }
