@@ -55,19 +55,18 @@ fn only_what_no_path_allows_is_a_contradiction() {
 #[test]
 fn an_ordinary_comment_changes_nothing() {
     let plain = written("A->>B: 1 / B->>A: 2").sequence.describe();
-    for comment in [
+    let doubtful = ["late", "heal", "crash b", "Crash B", "pause: B", "lost.", "partition A, B"];
+    let ordinary = [
         "crash recovery begins",
-        "Crash B",
+        "Crash recovery",
         "lost in thought",
         "sent by the client",
-        "late",
-        "heal",
         "partition the keys",
         "pause",
-        "crash b",
         "{init: {\n'a': 1}}%%",
         "",
-    ] {
+    ];
+    for comment in doubtful.into_iter().chain(ordinary) {
         let diagram = written(&format!(
             "A->>B: 1 / %%{}{comment} / B->>A: 2",
             if comment.starts_with('{') { "" } else { " " }
@@ -76,11 +75,7 @@ fn an_ordinary_comment_changes_nothing() {
             diagram.contradictions.is_empty() && diagram.sequence.describe() == plain,
             "{comment}"
         );
-        assert_eq!(
-            diagram.doubts.len(),
-            usize::from(["late", "heal", "crash b"].contains(&comment)),
-            "{comment}"
-        );
+        assert_eq!(diagram.doubts.len(), usize::from(doubtful.contains(&comment)), "{comment}");
     }
 }
 

@@ -425,12 +425,12 @@ fn tell(result: &Result) -> String {
     let title =
         if result.title.is_empty() { String::new() } else { format!("  {}", plain(&result.title)) };
     let mut out = format!("{word:<7} {place}{title}\n");
+    let line_of = |it: &Problem| if it.line == 0 { result.line } else { it.line };
     for problem in &result.problems {
-        let line = if problem.line == 0 { result.line } else { problem.line };
-        out += &format!("        {file}:{line}: {}\n", plain(&problem.what));
+        out += &format!("        {file}:{}: {}\n", line_of(problem), plain(&problem.what));
     }
     for note in &result.notes {
-        out += &format!("        {file}:{}: note: {}\n", note.line, plain(&note.what));
+        out += &format!("        {file}:{}: note: {}\n", line_of(note), plain(&note.what));
     }
     out
 }

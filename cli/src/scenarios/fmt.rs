@@ -33,6 +33,9 @@ pub fn run(arguments: &Arguments) -> Status {
 fn format(file: &Path, arguments: &Arguments) -> Status {
     let Some(source) = input::open(file, Limit::SCENARIO) else { return Status::Unreadable };
     let text = &source.content;
+    if let Err(status) = input::refuse_diagram(text, file) {
+        return status;
+    }
     crate::shared::progress::begin("Formatting the scenario");
     let canonical = match parse(text, DECLARATIONS) {
         Ok(scenario) => scenario.to_string(),

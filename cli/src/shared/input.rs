@@ -122,13 +122,14 @@ pub fn read_playable(path: &Path) -> Result<String, Status> {
     Ok(text)
 }
 
-fn refuse_diagram(text: &str, path: &Path) -> Result<(), Status> {
+/// Fails with an explanation if the text is a written diagram, and no scenario.
+pub fn refuse_diagram(text: &str, path: &Path) -> Result<(), Status> {
     if !is_diagram(text) {
         return Ok(());
     }
     let name = path.display().to_string();
     eprintln!(
-        "error: {name} is a written diagram, so there is nothing to simulate. To draw it: happens-before render {}",
+        "error: {name} is a written diagram, and this needs a scenario. To draw it: happens-before render {}",
         shell_word(&name)
     );
     Err(Status::Unreadable)

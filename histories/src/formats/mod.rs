@@ -133,7 +133,9 @@ const GUESSED_LINES: usize = 100;
 
 /// Whether a line looks like an entry of Porcupine's key-value log.
 fn is_porcupine(line: &str) -> bool {
-    line.contains(":key ") && [":get", ":put", ":append"].iter().any(|it| line.contains(it))
+    line.contains(":key ")
+        && !line.contains(":time ")
+        && [":get", ":put", ":append"].iter().any(|it| line.contains(it))
 }
 
 /// A parsed record with its first line, or a parse error.

@@ -220,6 +220,7 @@ fn formats_are_told_apart() {
     assert_eq!(guess("\n  \n"), Format::Etcd);
     assert_eq!(guess(":nemesis :info :start"), Format::HistoryTxt);
     assert_eq!(guess("{:process 0, :type :ok, :f :get, :key \"a\"}"), Format::PorcupineKv);
+    assert_eq!(guess("{:time 5, :process 0, :type :ok, :f :get, :key \"a\"}"), Format::Edn);
     assert_eq!(guess("; {\"a\": 1}\n{:process 0}"), Format::Edn);
     assert_eq!(guess("[\r\n {\r\n \"process\" : 1"), Format::Json);
     assert_eq!(guess("[{\"dest\":1,\"src\":2,\"body\":3}]"), Format::Maelstrom);

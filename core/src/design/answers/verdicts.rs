@@ -1,7 +1,7 @@
 //! The verdicts on a run's goals, in a form that can be sent from a worker.
 
 use super::backlog::Backlog;
-use super::report::{Cell, value_text};
+use super::report::{Cell, capitalised, value_text};
 use crate::design::Metric;
 use crate::diagram::duration_text;
 use crate::language::{Expectation, Kind};
@@ -64,20 +64,19 @@ pub(super) fn of(run: &Run, is_complete: bool) -> Vec<GoalVerdict> {
             _ => (None, false),
         };
         let threshold = property.and_then(|it| it.threshold(&*run.design()?));
-        let value = threshold.filter(|_| is_final).and_then(|it| {
-            Some(value_text(it.metric, run.measure_design(it.subject, it.metric, it.period)?))
-        });
-        let has_no_value = is_final && threshold.is_some() && value.is_none();
+        let value = threshold
+            .filter(|_| is_final)
+            .map(|it| run.value_of_goal(&it).map(|value| value_text(it.metric, value)));
         Some(GoalVerdict {
             goal: name_of(&verdict.plain).into(),
             is_data_check: is_data_check
                 || threshold
                     .is_some_and(|it| matches!(it.metric, Metric::StaleReads | Metric::Oversold)),
-            status: if has_no_value { Status::Unknown } else { status },
+            status: if matches!(value, Some(Err(_))) { Status::Unknown } else { status },
             detail: match (violation, value) {
                 (Some(it), _) => format!("{} {}", it.statement, run.explain(it).sentence),
-                (_, Some(value)) => format!("The value is {value}."),
-                _ if has_no_value => "There was nothing to measure.".into(),
+                (_, Some(Ok(value))) => format!("The value is {value}."),
+                (_, Some(Err(why))) => format!("{}.", capitalised(&why)),
                 _ if is_complete => claim.reason,
                 _ => verdict.reason().into(),
             },

@@ -94,7 +94,11 @@ pub(in crate::run) fn threshold(property: &Property, world: &World) -> Option<Th
 }
 
 /// The value that a threshold is about, or why there is none.
-fn measured(threshold: &Threshold, now_us: u64, world: &World) -> Result<u64, String> {
+pub(in crate::run) fn measured(
+    threshold: &Threshold,
+    now_us: u64,
+    world: &World,
+) -> Result<u64, String> {
     let Threshold { subject, metric, period, .. } = *threshold;
     if let Period::Between(_, to_us) = period
         && now_us < to_us

@@ -4,11 +4,12 @@ use super::error_kinds::counts;
 use crate::diagram::duration_text;
 use crate::language::{Expectation, Kind};
 use crate::run::Run;
+use crate::run::expect::properties::measured;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
-use happens_before_sim::design::{DataError, Diagnosis, Metric, Period, Subject};
+use happens_before_sim::design::{DataError, Diagnosis, Metric, Period, Subject, Threshold};
 
 #[doc(hidden)]
 impl Run {
@@ -16,6 +17,11 @@ impl Run {
     /// Returns `None` if there was nothing to measure.
     pub fn measure_design(&self, subject: Subject, metric: Metric, period: Period) -> Option<u64> {
         self.world.members.measure_design(&self.world, self.now_us, (subject, metric), period)
+    }
+
+    /// The value by which a goal is judged at the cursor, or why there is none.
+    pub(crate) fn value_of_goal(&self, goal: &Threshold) -> Result<u64, String> {
+        measured(goal, self.now_us, &self.world)
     }
 
     /// What the measurements up to the cursor suggest about the design's bottleneck or its failures.

@@ -59,6 +59,7 @@ pub fn find(source: &Source) -> (BTreeMap<usize, Fault>, Vec<Remark>) {
                     None => doubt("it has a name that is no participant's"),
                 }
             }
+            "partition" if nodes(source, rest).is_some() => doubt("no “|” divides its sides"),
             "heal" if rest.is_empty() => {
                 match faults.values().any(|it| matches!(it, Fault::Partition(_))) {
                     true => _ = faults.insert(index, Fault::Heal),
@@ -82,6 +83,9 @@ pub fn find(source: &Source) -> (BTreeMap<usize, Fault>, Vec<Remark>) {
                     (_, None) => doubt("no message comes right after it"),
                 }
             }
+            _ if is_misspelt(source, keyword, rest) => {
+                doubt("a fault is one word in lower case, followed only by names")
+            }
             _ => {}
         }
     }
@@ -97,6 +101,17 @@ pub fn find(source: &Source) -> (BTreeMap<usize, Fault>, Vec<Remark>) {
     doubts.extend(sent.into_iter().map(unpaired));
     doubts.sort();
     (faults, doubts)
+}
+
+/// Whether a comment that is no fault would be one without its capitals and its punctuation.
+fn is_misspelt(source: &Source, keyword: &str, rest: &str) -> bool {
+    match keyword.trim_end_matches(['.', ':', '!']).to_ascii_lowercase().as_str() {
+        "crash" | "restart" | "pause" | "resume" | "partition" => {
+            rest.trim_end_matches(['.', '!']).split('|').all(|it| nodes(source, it).is_some())
+        }
+        "heal" | "lost" | "sent" | "late" => rest.is_empty(),
+        _ => false,
+    }
 }
 
 /// The participants in a list with commas or spaces. Each is given by its id or by its label.
