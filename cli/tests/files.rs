@@ -219,7 +219,7 @@ fn a_command_that_reaches_a_limit_says_so() {
         ("render @a.hb --at 3000s", "cut short"),
         ("embed @a.hb", "cut short"),
         ("compare @a.hb --protocols raft", "reached the limit of 2000000 events"),
-        ("explore @a.hb --seeds 0..1", "reached the limit of 2000000 events"),
+        ("explore @a.hb --seeds 0..1", "reached the limit of 5000000 steps"),
         ("export @crowd.hb --as shiviz", "the log is cut at"),
     ] {
         assert_says(&call_in(&place, line), UNKNOWN, part);
