@@ -57,7 +57,7 @@ impl<S: Specification> JustInTime<S> {
         until: (u64, u64),
         steps_max: usize,
     ) -> JustInTime<S> {
-        let mut states = States::new();
+        let mut states = States::default();
         let state = states.number(specification.start(), |state| specification.weight(state));
         let mut it = JustInTime {
             states,

@@ -60,11 +60,13 @@ pub struct States<S> {
     owned: usize,
 }
 
-impl<S: Eq + Hash> States<S> {
-    pub fn new() -> Self {
+impl<S> Default for States<S> {
+    fn default() -> Self {
         States { states: Vec::new(), places: Places::default(), owned: 0 }
     }
+}
 
+impl<S: Eq + Hash> States<S> {
     /// Interns a state and returns its number. `weight` estimates the heap memory of a new state.
     pub fn number(&mut self, state: S, weight: impl FnOnce(&S) -> usize) -> u32 {
         let hash = hash(&state);

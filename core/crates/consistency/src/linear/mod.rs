@@ -33,6 +33,8 @@ mod tests;
 pub use appends::doubled_append;
 pub use history::{History, HistoryError, Operation, Return};
 pub use just_in_time::JustInTime;
+#[doc(hidden)]
+pub use memory::States;
 pub use search::{Budget, Decided, Progress, Search, Verdict};
 pub use specification::{Effect, Effects, Outcomes, Passage, Specification};
 #[doc(hidden)]

@@ -101,7 +101,7 @@ impl<S: Specification> Part<S> {
     ) -> Part<S> {
         let Layout { members, nodes, left, linearized } =
             Layout::new(specification, history, chosen);
-        let mut states = States::new();
+        let mut states = States::default();
         let state = states.number(specification.start(), |state| specification.weight(state));
         Part {
             members,

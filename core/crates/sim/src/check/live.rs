@@ -6,17 +6,16 @@
 //! compiled once for all state machines.
 
 use super::linear::{
-    Budget, Effects, History, Outcomes, Progress, Search, Specification, Verdict as Found, of_text,
+    Budget, Effects, History, Outcomes, Progress, Search, Specification, States, Verdict as Found,
+    of_text,
 };
 use crate::chunks::Chunked;
-use crate::draw::StableHasher;
 use crate::machine::{Edit, Machine};
 use crate::operation::Operation;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::cell::RefCell;
-use core::hash::{Hash, Hasher};
 use happens_before_primitives::order::CompactSort;
 use litemap::LiteMap;
 
@@ -143,34 +142,6 @@ fn parts<'a, M: Machine>(
     parts
 }
 
-/// Gives each distinct value a number, in the order in which they are first seen.
-struct Interner<T> {
-    all: Vec<T>,
-    /// The values' numbers, grouped by hash.
-    buckets: Vec<Vec<u32>>,
-}
-
-const BUCKETS: usize = 1_024;
-
-impl<T: Eq + Hash> Interner<T> {
-    fn new() -> Self {
-        Interner { all: Vec::new(), buckets: alloc::vec![Vec::new(); BUCKETS] }
-    }
-
-    fn intern(&mut self, value: T) -> u32 {
-        let mut hasher = StableHasher::with_state(0);
-        value.hash(&mut hasher);
-        let bucket = &mut self.buckets[hasher.finish() as usize % BUCKETS];
-        let existing = bucket.iter().find(|&&number| self.all[number as usize] == value);
-        existing.copied().unwrap_or_else(|| {
-            let number = self.all.len() as u32;
-            bucket.push(number);
-            self.all.push(value);
-            number
-        })
-    }
-}
-
 /// A state machine without its types: states and operations are numbers. If `answered` is true, the
 /// operation must give the answer that its client saw.
 trait ErasedMachine {
@@ -183,13 +154,13 @@ trait ErasedMachine {
 /// The operations of one part of the state, and all states that the search has reached.
 struct PartMachine<'a, M: Machine> {
     ops: &'a [Op<'a, M>],
-    states: RefCell<Interner<M>>,
+    states: RefCell<States<M>>,
 }
 
 impl<'a, M: Machine> PartMachine<'a, M> {
     fn new(ops: &'a [Op<'a, M>]) -> Self {
-        let mut states = Interner::new();
-        states.intern(M::default());
+        let mut states = States::default();
+        states.number(M::default(), |_| 0);
         PartMachine { ops, states: RefCell::new(states) }
     }
 }
@@ -198,12 +169,13 @@ impl<M: Machine> ErasedMachine for PartMachine<'_, M> {
     fn step(&self, state: u32, operation: u32, answered: bool) -> Outcomes<u32> {
         let op = &self.ops[operation as usize];
         let mut states = self.states.borrow_mut();
-        let mut next = states.all[state as usize].clone();
+        let mut next = states.get(state).clone();
         let answer = next.apply(op.command);
         if answered && op.answer.is_some_and(|seen| *seen != answer) {
             return Outcomes::Illegal;
         }
-        match states.intern(next) {
+        // The search weighs the states that it keeps, through `state_size`.
+        match states.number(next, |_| 0) {
             same if same == state => Outcomes::Same,
             next => Outcomes::One(next),
         }
@@ -219,7 +191,7 @@ impl<M: Machine> ErasedMachine for PartMachine<'_, M> {
     }
 
     fn state_size(&self, state: u32) -> usize {
-        size_of::<M>() + self.states.borrow().all[state as usize].weight()
+        size_of::<M>() + self.states.borrow().get(state).weight()
     }
 }
 
@@ -282,10 +254,10 @@ impl Specification for ErasedSpecification<'_> {
 }
 
 fn history_of<M: Machine>(ops: &[Op<M>]) -> History<Call, ()> {
-    let mut commands: Interner<&M::Command> = Interner::new();
+    let mut commands: States<&M::Command> = States::default();
     let mut history = History::new();
     for (index, op) in (0..).zip(ops) {
-        let (source, command_id) = (u64::from(index), commands.intern(op.command));
+        let (source, command_id) = (u64::from(index), commands.number(op.command, |_| 0));
         let called = history.call(op.client, op.call_us, source, Call { index, command_id });
         if op.answer.is_some() {
             // This cannot fail: the operation has been called, returns once, and not before its
