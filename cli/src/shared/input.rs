@@ -122,14 +122,14 @@ pub fn read_playable(path: &Path) -> Result<String, Status> {
     Ok(text)
 }
 
-/// Fails with an explanation if the text is a written diagram, and no scenario.
+/// Prints an error and fails if the text is a written diagram.
 pub fn refuse_diagram(text: &str, path: &Path) -> Result<(), Status> {
     if !is_diagram(text) {
         return Ok(());
     }
     let name = path.display().to_string();
     eprintln!(
-        "error: {name} is a written diagram, and this needs a scenario. To draw it: happens-before render {}",
+        "error: {name} is a written diagram, not a scenario. To draw it: happens-before render {}",
         shell_word(&name)
     );
     Err(Status::Unreadable)
