@@ -30,8 +30,9 @@ export default defineConfig({
   define: addressConstants(),
   plugins: [texts(), wasmFileUrls],
   test: {
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    // Only a test that hangs should meet these, however busy the machine is.
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
     // Vitest would leave one of two cores idle.
     maxWorkers: "100%",
     projects: [

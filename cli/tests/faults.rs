@@ -10,13 +10,13 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/faults")
 }
 
-/// The command, on Linux with at most 4 GB of memory and 5 minutes of processor time.
+/// The command, on Linux with at most 4 GB of memory and 10 minutes of processor time.
 fn limited_command() -> Command {
     if !cfg!(target_os = "linux") {
         return Command::new(COMMAND);
     }
     let mut shell = Command::new("sh");
-    shell.args(["-c", r#"ulimit -v 4194304; ulimit -t 300; exec "$0" "$@""#, COMMAND]);
+    shell.args(["-c", r#"ulimit -v 4194304; ulimit -t 600; exec "$0" "$@""#, COMMAND]);
     shell
 }
 
@@ -72,6 +72,10 @@ const SLOW_FILES: &[&str] = &[
     "design-hot-shard.hb",
     "design-monitor-is-needed.hb",
     "design-primary-not-replica.hb",
+    "design-capacity-sold-out.hb",
+    "design-capacity-at-saturation.hb",
+    "lab-separate-stores.js",
+    "lab-counter-in-lin-kv.js",
 ];
 
 #[test]

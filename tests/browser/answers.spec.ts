@@ -18,7 +18,7 @@ async function openTask(page: Page, address: string) {
   }).toPass({ intervals: [0] });
 }
 
-test("on a phone, an answer stops at its moment", async ({ page }) => {
+test("on a phone, an answer stops at its moment @long", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openTask(page, "./#course/cap/3");

@@ -171,7 +171,9 @@ test("a skip link leads to the player's controls @long", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeFocused();
 });
 
-test("on a phone, the current passage or task is below the picture, whole", async ({ page }) => {
+test("on a phone, the current passage or task is below the picture, whole @long", async ({
+  page,
+}) => {
   await page.setViewportSize(PHONE);
   await openPage(page, "./#course/elections");
   const card = page.getByRole("region", { name: "Lesson" });
@@ -207,7 +209,7 @@ test("on a phone, the current passage or task is below the picture, whole", asyn
   expect(await axeViolations(page)).toEqual([]);
 });
 
-test("on a phone, a challenge gives hints and a solution, which is recorded as such", async ({
+test("on a phone, a challenge gives hints and a solution, which is recorded as such @long", async ({
   page,
 }) => {
   await page.setViewportSize(PHONE);

@@ -68,7 +68,9 @@ test("without an end, a goal has its verdict so far, and Why covers a late crash
   await expect(headline(page)).toContainText("crash");
 });
 
-test("a phone without workers finds the capacity and shows the measurements", async ({ page }) => {
+test("a phone without workers finds the capacity and shows the measurements @long", async ({
+  page,
+}) => {
   await page.setViewportSize(PHONE);
   await page.addInitScript(() => Reflect.deleteProperty(window, "Worker"));
   await ask(page, DESIGN, "Find the capacity");
@@ -82,7 +84,7 @@ test("a phone without workers finds the capacity and shows the measurements", as
 
 const OVERLOADED = `${DESIGN.replace("60ms", "400ms")}at 1s set shoppers rate 70\n`;
 
-test("a phone shows each stage of Why, and then the first remedy on the first screen", async ({
+test("a phone shows each stage of Why, and then the first remedy on the first screen @long", async ({
   page,
 }) => {
   await page.setViewportSize(PHONE);

@@ -86,7 +86,7 @@ test("a seat is sold twice, and a remedy from Why repairs that", async ({ page }
   await expect(drawn(page, "part:db").locator(".hb-eb")).toHaveCount(0);
 });
 
-test("the steps' menus make a refund, a transaction and an outbox", async ({ page }) => {
+test("the steps' menus make a refund, a transaction and an outbox @long", async ({ page }) => {
   const steps = await shopWithStock(page);
   await choose(page, button(steps, "Add a step"), "use a new table in db", "insert a row");
   await choose(page, button(steps, "insert a row into orders in db"), "Commit in one transaction");

@@ -82,7 +82,9 @@ test("from the first screen, ten clicks build a cached service and crash its cac
   await expect(load).toHaveText(/^(?:4[5-9]|5\d|6[0-3])\d\/s$/);
 });
 
-test("the keyboard adds, renames, configures, connects and removes parts", async ({ page }) => {
+test("the keyboard adds, renames, configures, connects and removes parts @long", async ({
+  page,
+}) => {
   await newDesign(page);
   const activate = async (target: Locator, key?: string) => {
     await tabTo(page, target, key);

@@ -197,7 +197,7 @@ test.describe("with a still picture", () => {
     await context.close();
   });
 
-  test("on a phone, a lesson keeps its question and its end in view, and the menu begins with the course", async ({
+  test("on a phone, a lesson keeps its question and its end in view, and the menu begins with the course @long", async ({
     page,
   }) => {
     await page.setViewportSize(SHORTEST_PHONE);

@@ -38,7 +38,7 @@ test("the run plays and a press on Pause stops it @main", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 });
 
-test("the arrows step through every caption in both directions, even between faults", async ({
+test("the arrows step through every caption in both directions, even between faults @long", async ({
   page,
 }) => {
   await openAt(page, 0);

@@ -77,7 +77,7 @@ end 40ms`;
     }
   });
 
-test("the panel and the full timeline open on demand, and stay as they were left", async ({
+test("the panel and the full timeline open on demand, and stay as they were left @long", async ({
   page,
 }) => {
   await openPage(page, "./#leader-dies");
@@ -122,7 +122,9 @@ const DIALOGS = [
 ] as const;
 
 for (const viewport of variants([WIDE, PHONE]))
-  test(`the menu has every command that has no button: ${viewport.width}`, async ({ page }) => {
+  test(`the menu has every command that has no button: ${viewport.width} @long`, async ({
+    page,
+  }) => {
     await page.setViewportSize(viewport);
     await openPage(page, "./#leader-dies");
     for (const [entry, name] of DIALOGS) {

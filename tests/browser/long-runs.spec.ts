@@ -27,7 +27,7 @@ async function open(page: Page) {
   await player(page).evaluate((element: Player, it) => void (element.scenario = it), SCENARIO);
 }
 
-test("a long run plays to its end, and can be revisited and edited", async ({ page }) => {
+test("a long run plays to its end, and can be revisited and edited @long", async ({ page }) => {
   await open(page);
   await seek(page, 80_000_000);
   const before = await digest(page);

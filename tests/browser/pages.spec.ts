@@ -24,7 +24,7 @@ test("the first screen opens at the first caption and fetches nothing else", asy
   }
 });
 
-test("the gallery collapses variants, and Back restores a search", async ({ page }) => {
+test("the gallery collapses variants, and Back restores a search @long", async ({ page }) => {
   await page.goto("./#scenarios");
   await expect(page.getByRole("searchbox")).toBeFocused();
   const shown = await page.locator(".card").count();

@@ -80,7 +80,7 @@ test("only all seeds pass a stage, and the code goes on to the next stage and th
   );
 });
 
-test("a failure is shrunk, and opens at its violation with a hint and the roles", async ({
+test("a failure is shrunk, and opens at its violation with a hint and the roles @long", async ({
   page,
 }) => {
   await openPage(page, "./#course/raft-lab-elections/2");
@@ -110,7 +110,7 @@ test("a failure is shrunk, and opens at its violation with a hint and the roles"
   expect(await scenario(page)).toContain("crash-leader");
 });
 
-test("a doubt does not pass a stage, nor does a program whose elections cannot be judged", async ({
+test("a doubt does not pass a stage, nor does a program whose elections cannot be judged @long", async ({
   page,
 }) => {
   const elections = program("2-elections");

@@ -37,7 +37,7 @@ test("the first screen says what the site is, and offers three starting points",
   await expect(page.getByRole("tabpanel", { name: "Code" })).toBeVisible();
 });
 
-test("search finds a route, which has its own order and explains its terms first", async ({
+test("search finds a route, which has its own order and explains its terms first @long", async ({
   page,
 }) => {
   await page.goto("./#course");

@@ -75,7 +75,7 @@ test("a block plays through a violation that it expects, and stops at another", 
 test.describe("on a phone", () => {
   test.use({ viewport: PHONE, hasTouch: true, reducedMotion: "reduce" });
 
-  test("nothing moves during a drag, and the task counts where the finger lets go", async ({
+  test("nothing moves during a drag, and the task counts where the finger lets go @long", async ({
     page,
   }) => {
     await openPage(page, "./#route/essentials/failure-detection");

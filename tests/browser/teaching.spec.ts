@@ -206,7 +206,7 @@ test("the teachers' table distinguishes right answers from given solutions, chea
   expect(await storedProgress(page)).toEqual([]);
 });
 
-test("a shared answer that turns off the loss shows that, and does not count", async ({
+test("a shared answer that turns off the loss shows that, and does not count @long", async ({
   page,
   browser,
 }) => {
@@ -240,7 +240,7 @@ test("a link that names no task is judged too, and leaves the viewer's progress 
   expect(await storedProgress(page)).toEqual([]);
 });
 
-test("an answer to a teacher's own task carries the original, also after a reload", async ({
+test("an answer to a teacher's own task carries the original, also after a reload @long", async ({
   page,
   browser,
 }) => {

@@ -81,14 +81,14 @@ fn streams_stay_whole(seeds: std::ops::Range<u64>) {
 
 #[test]
 fn a_stream_has_no_gap_and_comes_back_after_every_fault() {
-    streams_stay_whole(0..10);
+    streams_stay_whole(0..3);
     assert!(test::<false>("").try_run().is_err(), "plain messages do not form a stream");
 }
 
 #[test]
 #[ignore = "long"]
 fn streams_stay_whole_in_many_runs() {
-    streams_stay_whole(100..1_100);
+    streams_stay_whole(0..1_100);
 }
 
 #[test]

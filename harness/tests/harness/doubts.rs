@@ -115,6 +115,7 @@ fn the_end_of_the_clients_is_not_blamed_as_a_fault() {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_store_that_is_deaf_for_ever_in_some_runs_fails() {
     let failure = failure_of::<WEDGES>();
     assert_eq!(failure.check, "Acknowledged writes survive");
@@ -130,6 +131,7 @@ fn a_store_that_only_a_restart_brings_back_fails() {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_store_that_takes_no_writes_until_it_restarts_fails() {
     let failure = failure_of::<DROPS_WRITES>();
     assert_eq!(failure.check, "Clients are answered");

@@ -102,6 +102,7 @@ fn a_failure_to_converge_shrinks_to_a_fault_and_its_repair() {
 }
 
 #[test]
+#[ignore = "long"]
 fn damage_that_shows_after_the_cluster_has_looked_whole_is_found() {
     shrunk_failures_keep_their_meaning::<DROPS_LATE>(0..6);
 }
@@ -305,6 +306,7 @@ impl<const WAITS: bool> Node for Counter<WAITS> {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_message_waits_for_the_disk_unless_it_is_sent_at_once() {
     fn test<const WAITS: bool>() -> Harness<Cluster<Counter<WAITS>>> {
         let test = Harness::new("disk").line("disk 20ms..60ms").chaos(8..=8, "crash disk");

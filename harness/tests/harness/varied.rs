@@ -227,6 +227,7 @@ impl Node for Account {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_warm_run_delivers_a_copy_long_after_its_original() {
     let test = || {
         let test = Harness::<Cluster<Account>>::new("payments").line("latency 20ms..40ms");

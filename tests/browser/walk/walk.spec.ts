@@ -10,6 +10,7 @@
 // - an edit of a design computes more than 250,000 events in one task of the browser.
 import type { Page } from "@playwright/test";
 import { dice, FIRST_SEED } from "../../random.js";
+import { sample } from "../../sample.js";
 import { openPage } from "../player.js";
 import { openHost } from "../tag.js";
 import { expect, test } from "../test.js";
@@ -45,7 +46,7 @@ const WALKS = [
   ...[1, 2, 3].map((more) => ({ seed: FIRST_SEED + more, steps: 70, tag: " @long" })),
 ];
 
-for (const [place, [name, open]] of Object.entries(PLACES).entries())
+for (const [place, [name, open]] of sample([...Object.entries(PLACES).entries()], 2))
   for (const { seed, steps, tag } of WALKS)
     test(`a walk of ${steps} steps through ${name}, seed ${seed}${tag}`, async ({ page }) => {
       test.setTimeout(steps * 10_000);

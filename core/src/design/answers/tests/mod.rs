@@ -95,6 +95,7 @@ fn capacity_is_workers_over_service_time_from_below_and_from_above() {
 }
 
 #[test]
+#[ignore = "long"]
 fn capacity_does_not_depend_on_the_order_of_the_results() {
     let source = source(SERVICE, "set app distribution exponential");
     let mut parallel = Inquiry::capacity(&source);
@@ -154,6 +155,7 @@ fn a_slow_part_takes_ten_times_as_long() {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_growing_backlog_does_not_count_as_capacity() {
     let mail = "part mail queue\npart mailer worker\non app view: publish mail\non mailer mail: work\n\
                 set mailer workers 3\nset mailer time 100ms\nset mailer distribution constant";
@@ -191,6 +193,7 @@ fn wrong_data_is_reported_but_does_not_pass_for_a_limit_of_load() {
 }
 
 #[test]
+#[ignore = "long"]
 fn capacity_has_stock_to_sell_and_still_reports_overselling() {
     let more = "part db database\npart bank third-party\ntable seats in db keys 1 initially 40\n\
                 on app view: take seats, call bank\nset app workers 200\nset db time 40ms\n\
@@ -411,6 +414,7 @@ fn a_row_shows_only_what_its_fault_adds() {
 }
 
 #[test]
+#[ignore = "long"]
 fn capacity_is_that_of_a_warm_cache_or_says_that_there_was_none() {
     let cached = "part cache cache\npart db database\non app view: get cache, else get db, fill cache\n\
                   set shoppers popularity uniform\nset cache ttl 3600s\nset db workers 1\nset db time 100ms\n\
