@@ -185,6 +185,13 @@ fn a_recording_has_what_changes_after_the_last_event_of_an_instant() {
 }
 
 #[test]
+fn a_recording_has_the_icons_of_its_nodes() {
+    let entry = CATALOGUE.iter().find(|entry| entry.name == "payment").expect("exists");
+    assert!(entry.text.contains("# icon:"));
+    compare(entry.name, entry.text, 1);
+}
+
+#[test]
 fn a_recording_has_a_scatter_plot() {
     let entry = CATALOGUE.iter().find(|entry| entry.name == "allowed-lateness").expect("exists");
     compare(entry.name, entry.text, 1);

@@ -104,6 +104,8 @@ fn a_stall_shows_the_message_that_was_never_sent_again_and_the_states() {
     let state = "n1, n2 is_registered=false next_part=0 operations=0";
     assert_eq!(rows(&failure, "State at the deadline:"), [state], "{failure}");
     assert!(failure.statement.ends_with("It is still false after 20 s."), "{failure}");
+    let recording = std::fs::read_to_string(failure.trace.expect("a path")).expect("a file");
+    assert!(recording.contains("Lost, and never sent again"), "the recording has the stall too");
 }
 
 #[test]

@@ -20,7 +20,7 @@ use crate::diagram::{
     Arrangement, Arrow, Bar, Bars, CauseArrow, CauseSpan, CauseStep, Causes, Chip, Diagram, Edge,
     Fill, Flow, Gauge, Graph, KeyRing, Lane, Lanes, Look, MapCall, MapCard, MapTally, Panel, Plot,
     Point, Queue, Queues, RingArc, Row, Scatter, ScatterBand, ScatterDot, Series, ServiceMap, Span,
-    Table, TraceSpan, Waterfall,
+    Stall, StallPart, StallRow, Table, TraceSpan, Waterfall,
 };
 use crate::view::Votes;
 use part::{Part, Schema, Typed, keywords, structs, variants};
@@ -42,8 +42,11 @@ variants! {
 
 structs! {
     Diagram: arrangement links columns flows hides_messages looks panels legend window messages
-        kinds delay_us end_us figure figures names highlights map causes;
-    Causes: steps lanes arrows spans remark;
+        kinds delay_us end_us figure figures names icons highlights map causes;
+    Causes: steps lanes arrows spans remark stall;
+    Stall: time_us parts;
+    StallPart: heading rows;
+    StallRow: when who what;
     CauseStep: time_us event node text under necessary_line;
     CauseArrow: from to label is_lost;
     CauseSpan: node places chip;
